@@ -96,7 +96,7 @@ check "adopt: ... and changes nothing" test "$before" = "$(all_of_it)"
 refuses "hosts that are others" "which is neither a nor b" --hosts a,b
 says "adopt: a VM that is not there" 1 'libvirt has no VM of this name' $vmtwin adopt lost --hosts one,two --host one
 snap_virt start win >/dev/null || fail "adopt: the VM of the tests starts"
-refuses "a running VM" "virsh shutdown win"
+refuses "a running VM" "virsh shutdown 7b5f0e7c-8c52-4b8e-9d5a-3f2a1c6d7e81"
 snap_virt destroy win >/dev/null
 exec 7<"$pool/win.qcow2"
 refuses "an image that a process has open" "process $$ "
@@ -114,7 +114,7 @@ snap_virt define "$work/clone.xml" >/dev/null
 refuses "an image that another VM's is based on" "also used by the VM 'clone'"
 snap_virt undefine clone --keep-nvram >/dev/null
 new_win file "file='$pool/win.qcow2'" '<shareable/>' raw
-refuses "a file for several VMs of this host" "remove <shareable/> with virsh edit win"
+refuses "a file for several VMs of this host" "remove <shareable/> with virsh edit 7b5f0e7c-8c52-4b8e-9d5a-3f2a1c6d7e81"
 new_win block "dev='/dev/vg/win'"
 refuses "a block device that is not there" '/dev/vg/win: No such file'
 new_win

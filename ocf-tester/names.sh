@@ -29,21 +29,22 @@ if snap_virt domrename snap old 2>/dev/null; then
 fi
 snap_virt domrename snap old 2>/dev/null || { snap_virt snapshot-delete snap first --metadata && snap_virt domrename snap old; }
 snap_virt start old
-snap_vm start; ended "names: it runs under the old name" 1 'already runs on this host under the name old.*virsh shutdown old'
+snap_vm start; ended "names: it runs under the old name" 1 "already runs on this host under the name old.*virsh shutdown $own"
 snap_virt destroy old
 snap_virt domrename old snap
 snap_forgotten
 
 other_xml copy "$own" >"$work/copy.xml"
 check "names: a copy with the same uuid and other disks" snap_virt define "$work/copy.xml"
-snap_vm start; ended "names: ... is not touched" 1 'another domain with its uuid, copy.*virsh undefine copy'
+snap_vm start; ended "names: ... is not touched" 1 "another domain with its uuid, copy.*virsh undefine $own"
 check "names: ... it is there" are_equal "$(uuid_of copy)" "$own"
-check "names: ... the command that is named" snap_virt undefine copy
-other_xml snap 0c0f63f0-7f0e-4d4e-8a52-6a3d3d0f1a99 >"$work/copy.xml"
+check "names: ... the command that is named" snap_virt undefine "$own"
+namesake=0c0f63f0-7f0e-4d4e-8a52-6a3d3d0f1a99
+other_xml snap $namesake >"$work/copy.xml"
 check "names: another VM of the same name" snap_virt define "$work/copy.xml"
-snap_vm start; ended "names: ... is not touched" 1 'another domain snap, whose disks are not.*virsh domrename snap snap-old'
-check "names: ... it is there" test "$(uuid_of snap)" = 0c0f63f0-7f0e-4d4e-8a52-6a3d3d0f1a99
-check "names: ... the command that is named" snap_virt domrename snap snap-old
+snap_vm start; ended "names: ... is not touched" 1 "another domain snap, whose disks are not.*virsh domrename $namesake snap-old"
+check "names: ... it is there" test "$(uuid_of snap)" = $namesake
+check "names: ... the command that is named" snap_virt domrename $namesake snap-old
 snap_vm start; ended "names: ... and the VM starts" 0
 snap_vm stop
 snap_virt undefine snap-old

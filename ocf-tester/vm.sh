@@ -107,7 +107,7 @@ check "vm: ... it runs" is_state running
 vm start "${fast[@]}"; ended "vm: start again" 0
 vm monitor; ended "vm: monitor" 0
 virt suspend vm1 >/dev/null
-vm monitor; ended "vm: paused by a user: it runs, and Pacemaker shows why it doesn't" 190 'paused by a user; to continue: virsh resume vm1'
+vm monitor; ended "vm: paused by a user: it runs, and Pacemaker shows why it doesn't" 190 "vm1 is paused by a user; to continue: virsh resume $uuid"
 vm monitor; vm monitor
 check "vm: ... the unit's log has it once" test "$(grep -c 'the VM is paused by a user' "$story")" = 1
 vm monitor OCF_RESKEY_CRM_meta_interval=0; ended "vm: ... a probe finds it running" 0

@@ -13,12 +13,12 @@
 #include "ra/ocf/ocf.h"
 #include "vm/running/live.h"
 #include "vm/disks/saved.h"
+#include "vm/running/domain.h"
 
 /* the persistent definition, with its passwords */
 #define VM_INACTIVE (VIR_DOMAIN_XML_INACTIVE | VIR_DOMAIN_XML_SECURE)
 #define VM_ABSENT_GRACE_MS 5000 /* libvirt's daemon is restarted, by an upgrade for example */
 
-#define VM_DEFINITIONS_DIR "/etc/libvirt/qemu" /* NAME.xml */
 #define VM_GUARD_SHARE 97 /* percent of the time limit after which a hung libvirt is given up */
 #define VM_DISK_NAME 64
 

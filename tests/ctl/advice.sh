@@ -96,7 +96,7 @@ advised() {
 	printf '%s\t%s\n' "$1" "$2" >>"$VT_ADVISED"
 	while IFS= read -r command; do
 		found=yes
-		command=${command//NAME/test} # libvirt's own test driver has it
+		command=${command//UUID/$(virsh -q -c test:///default domuuid test)} # a domain of libvirt's own test driver
 		command=${command//\/root\//$work/}
 		out=$(PATH=$work/tools:$PATH typed vm1 timeout --foreground 60 bash -c "cd '$work' && $command")
 		rc=$?
@@ -169,8 +169,8 @@ advice_of_create() {
 	advised vm/unit/tree.c "sh -c 'cp -a --sparse=always \"\$0\" \"\$0.copy\" && mv \"\$0.copy\" \"\$0\"' %s"
 	hold bash -c "exec sleep infinity <'$vm_dir/disk.qcow2'"
 	says create --host h1
-	advised vm/unit/inuse.c 'virsh list'
-	advised vm/unit/inuse.c 'virsh shutdown NAME'
+	advised vm/unit/inuse.c 'virsh list --uuid --name'
+	advised vm/unit/inuse.c 'virsh shutdown UUID'
 	let_go
 	truncate -s 1M "$vm_dir/raw"
 	if dir=$(losetup -f --show "$vm_dir/raw" 2>/dev/null); then

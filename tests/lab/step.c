@@ -44,7 +44,7 @@ __attribute__((constructor)) static void begin(void)
 static bool only_looks(const char *step)
 {
 	static const char *const words[] = {"crm_mon ",	  " --query ",	   " status ",
-					    " domid ",	  " uri ",	   " --dry-run ",
+					    " list ",	  " uri ",	   " --dry-run ",
 					    " --wait ",	  " file ",	   " lacks ",
 					    " copy ",	  " has-files ",   " try-",
 					    " can-move ", "crm_simulate ", "crm_verify ",

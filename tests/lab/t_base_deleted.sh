@@ -25,7 +25,7 @@ need "a snapshot of it" snapshot one
 need "its base is deleted" on "$host" rm "$base"
 for words in "restart vm1" "stop vm1" "unprotect vm1" "move vm1 --restart" "standby $host" "set vm1 prefer=$second --restart"; do
 	# shellcheck disable=SC2086 # words
-	check "$words is refused" refuses "do not stop.*blockpull vm1 vdb" $words
+	check "$words is refused" refuses "do not stop.*blockpull $(uuid_on "$(vm_host)") vdb" $words
 done
 check "status warns" is_named "${base##*/}.*do not stop.*blockpull"
 check "a UPS's shutdown would warn and go on" says 0 "loses data.*${base##*/}" job "$second" shutdown --site --dry-run

@@ -4,6 +4,8 @@
 # Guest: sector
 # The commands that do a whole job, mostly typed on the host that does not have the VM, while the guest's oracle watches.
 
+# shellcheck source=SCRIPTDIR/lib/domain.sh
+. "$test_home/lib/domain.sh"
 file=/etc/vmtwin/units/vm1.conf helper=/usr/libexec/vmtwin/vmtwin-errands
 job() { on "$1" timeout 300 vmtwin "${@:2}" </dev/null; } # HOST WORD...
 all_of_it() {
@@ -108,15 +110,15 @@ on "$first" virsh -q attach-interface vm1 bridge br-none --config
 check "protect: what the other host lacks" refuses "on $second: .*br-none" "$first" protect vm1
 on "$first" virsh -q detach-interface vm1 bridge --config
 on "$second" virsh -q define /dev/stdin <<<"<domain type='qemu'><name>vm1</name><memory>32768</memory><os><type>hvm</type></os></domain>"
-check "protect: another VM of that name" refuses "on $second: .*virsh domrename vm1 vm1-old" "$first" protect vm1
+check "protect: another VM of that name" refuses "on $second: .*virsh domrename $(uuid_on "$second") vm1-old" "$first" protect vm1
 on "$second" virsh -q start vm1
-check "protect: one that runs there" refuses "on $second: a VM of this name runs" "$first" protect vm1
+check "protect: one that runs there" refuses "on $second: a VM of this name runs.*virsh undefine $(uuid_on "$second") " "$first" protect vm1
 on "$second" virsh -q destroy vm1
 on "$second" virsh -q undefine vm1
 definition_before=$(on "$first" virsh dumpxml --inactive vm1)
 need "protect: a snapshot" on "$first" virsh -q snapshot-create-as vm1 top --disk-only --atomic --no-metadata
 on "$first" virsh -q define /dev/stdin <<<"$definition_before"
-check "protect: an overlay that the definition has lost" refuses "runs on an overlay.*virsh edit vm1" "$first" protect vm1
+check "protect: an overlay that the definition has lost" refuses "runs on an overlay.*virsh edit $(uuid_on "$first")" "$first" protect vm1
 for disk in $(on "$first" virsh -q domblklist vm1 | awk '/\.top$/ { print $1 }'); do
 	need "protect: the overlay of $disk is merged" on "$first" virsh -q blockcommit vm1 "$disk" --shallow --active --pivot
 done

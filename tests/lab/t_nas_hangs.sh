@@ -22,16 +22,17 @@ need "it is in the drive" redefine "$host" "s|</devices>|<disk type='file' devic
 need "the VM is restarted" on "$host" timeout 120 vmtwin restart vm1
 need "it reads back" read_back $((reads + 1))
 need "both hosts are green" becomes_green
+uuid=$(uuid_on "$host")
 need "the share hangs on $host" share_hangs "$host"
 need "the share hangs on $to" share_hangs "$to"
-check "status names the file" wait_for 100 shows "$host" '/srv/isos/tools.iso.*virsh change-media vm1 hdc --eject'
+check "status names the file" wait_for 100 shows "$host" "/srv/isos/tools.iso.*virsh change-media $uuid hdc --eject"
 need "the guest goes on" goes_on 10
 need "$host loses power" lab power-cut "$lab_name" "$host"
 check "the VM starts on $to" wait_for 60 vm_runs_on "$to"
 check "its guest reads all back" read_back $((reads + 2))
 check "the log says why the drive is empty" says 0 'drive hdc of the VM is empty, because /srv/isos/tools.iso does not answer' on "$to" vmtwin log vm1 --local
 check "the definition still has the medium" grep tools.iso <<<"$(definition "$to")"
-eject='virsh change-media vm1 hdc --eject --config'
+eject="virsh change-media $uuid hdc --eject --config"
 need "status recommends to eject it" wait_for 60 shows "$to" "run .$eject. on $to"
 need "that works while the share hangs" type_on "$to" "$eject"
 check "status no longer names the file" wait_for 60 lacks /srv/isos status_table "$to"

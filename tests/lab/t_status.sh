@@ -3,6 +3,9 @@
 # Guest: sector
 # What people see of a healthy unit: crm_mon -A, vmtwin status, its JSON, the unit's story.
 
+# shellcheck source=SCRIPTDIR/lib/domain.sh
+. "$test_home/lib/domain.sh"
+
 mon_shows() { # HOST WORDS
 	quiet_on host1 crm_mon -1A --output-as=xml |
 		awk -v host="$1" '/<node name=/ { at = index($0, "\"" host "\"") } at' | grep 'name="vmtwin-vm1"' | grep -q "$2"
@@ -29,7 +32,7 @@ check "an overlay outside of the unit" on "$primary" timeout 60 virsh -q snapsho
 check "the VM has a disk that is not mirrored" wait_for 40 vm_is running unmirrored
 check "the VM is paused" on "$primary" timeout 20 virsh -q suspend vm1
 check "the pause comes first" wait_for 40 vm_is paused paused unmirrored
-check "status says what helps" says 1 "paused by a user; run .virsh resume vm1. on $primary" on "$second" vmtwin status vm1
+check "status says what helps" says 1 "vm1 is paused by a user; run .virsh resume $(uuid_on "$primary"). on $primary" on "$second" vmtwin status vm1
 check "the overlay is committed" on "$primary" bash -c 'timeout 60 virsh -q blockcommit vm1 vda --active --shallow --pivot --wait && rm /srv/astray.qcow2'
 check "only the pause is left" wait_for 40 vm_is paused paused
 check "the VM goes on" on "$primary" timeout 20 virsh -q resume vm1

@@ -25,7 +25,7 @@ static void print_way_back(const struct config_remove *r)
 	if (r->drbd)
 		printf("unit %s has been removed from the cluster, and DRBD is down. To use its VM "
 		       "without the cluster: on both hosts: drbdadm up %s; then on %s: drbdadm "
-		       "primary %s, %s, virsh start with the domain's name\n",
+		       "primary %s, %s, virsh start with the UUID in that file\n",
 		       unit, unit, last, unit,
 		       VT_SHELL("virsh", "define", VT_WORD(VT_DOMAIN_DIR "/%s.xml", unit)));
 	else

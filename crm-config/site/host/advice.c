@@ -53,10 +53,11 @@ const char *host_fetch_command(const struct host_audit *j, const struct vt_unitc
 			   VT_WORD("%s:%s", host_other_host(j, u), file), directory);
 }
 
-const char *host_block_copy_command(const struct vt_unitconf *u, const struct host_vdisk *d,
-				    char out[VT_READY_TEXT])
+const char *host_block_copy_command(const struct vt_unitconf *u, const struct host_domain *domain,
+				    const struct host_vdisk *d, char out[VT_READY_TEXT])
 {
-	return VT_SHELL_TO(out, VT_READY_TEXT, "virsh", "blockcopy", u->domain, d->target, "--dest",
-			   d->spare, "--format", d->format[0] ? d->format : "raw",
-			   "--transient-job", "--wait", "--pivot");
+	return VT_SHELL_TO(out, VT_READY_TEXT, "virsh", "blockcopy",
+			   vt_domain(domain->uuid, u->domain), d->target, "--dest", d->spare,
+			   "--format", d->format[0] ? d->format : "raw", "--transient-job",
+			   "--wait", "--pivot");
 }

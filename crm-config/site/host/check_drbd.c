@@ -379,7 +379,7 @@ static void check_state(const struct host_audit *j, const struct config_unit *u)
 
 /* On DRBD the domain's definition is not mirrored, so each host has its own file. */
 static void check_definition(const struct host_audit *j, const struct vt_unitconf *u,
-			     const struct host_volume *v)
+			     const struct host_domain *d, const struct host_volume *v)
 {
 	char path[HOST_DEFINITION_MAX];
 	const struct host_unit_facts *own =
@@ -393,8 +393,8 @@ static void check_definition(const struct host_audit *j, const struct vt_unitcon
 			       "%s, the definition of unit %s's domain: %s: the VM can't start "
 			       "here; copy it from the other host, or `%s`",
 			       path, u->name, strerror(v->definition_error),
-			       VT_SHELL("virsh", "dumpxml", u->domain, "--inactive",
-					"--security-info", VT_INTO, path));
+			       VT_SHELL("virsh", "dumpxml", vt_domain(d->libvirt_uuid, u->domain),
+					"--inactive", "--security-info", VT_INTO, path));
 	else if (own && other && own->definition[0] &&
 		 strcmp(own->definition, other->definition) != 0)
 		report_finding(j->out, FINDING_ERROR,
@@ -424,7 +424,7 @@ static void check_unit(const struct host_audit *j, unsigned i, bool named)
 		check_file(j, u, v, named);
 	check_boot(j, &u->conf, v);
 	check_volume(j, u, v);
-	check_definition(j, &u->conf, v);
+	check_definition(j, &u->conf, &j->host->vms.domain[i], v);
 	check_state(j, u);
 }
 

@@ -212,7 +212,7 @@ struct subject {
 	const struct host_audit *j;
 	const struct vt_unitconf *u;
 	const struct host_domain *d;
-	const char *edit; /* "`virsh edit vm1`, and in ..." */
+	const char *edit; /* "`virsh edit UUID`, and in ..." */
 };
 
 /*
@@ -253,8 +253,9 @@ static const char *bring_in(const struct subject *s, const struct host_need *n,
 		if (v->in_use && strcmp(v->target, n->of) == 0)
 			return n->kind == DEF_BACKING
 				   ? VT_SHELL_TO(out, VT_READY_TEXT, "virsh", "blockpull",
-						 s->u->domain, n->of, "--wait")
-				   : host_block_copy_command(s->u, v, out);
+						 vt_domain(s->d->uuid, s->u->domain), n->of,
+						 "--wait")
+				   : host_block_copy_command(s->u, s->d, v, out);
 	return "";
 }
 
@@ -400,15 +401,15 @@ static void check_active(const struct subject *s, const struct host_need *n)
 					n->name));
 }
 
-const char *host_network_caveat(const struct host_need *n, const char *domain,
-				char out[VT_ADVICE_MAX])
+const char *host_network_caveat(const struct host_domain *d, const struct host_need *n,
+				const char *domain, char out[VT_ADVICE_MAX])
 {
 	if (n->own_network)
 		vt_message(out, VT_ADVICE_MAX,
 			   "network %.100s of domain %s is NAT, routed or isolated, so each host "
 			   "has its own: after a move or a takeover, clients and other VMs may not "
 			   "reach the guest; connect it to a bridge on your LAN (`%s`)",
-			   n->name, domain, VT_SHELL("virsh", "edit", domain));
+			   n->name, domain, VT_SHELL("virsh", "edit", vt_domain(d->uuid, domain)));
 	else if (n->spanning_tree)
 		vt_message(out, VT_ADVICE_MAX,
 			   "bridge %.100s of domain %s has spanning tree on, so a live move cuts "
@@ -472,10 +473,10 @@ static void check_need(const struct subject *s, const struct host_need *n)
 				    row->missing, open, edit, close);
 	else if (row->why && n->place != VT_SHARED)
 		check_alone(s, n);
-	host_check_working(s->j, s->u, n, subject_text(s, n, what, sizeof what));
+	host_check_working(s->j, s->u, s->d, n, subject_text(s, n, what, sizeof what));
 	check_active(s, n);
 	check_other(s, n);
-	if (host_network_caveat(n, s->u->domain, caveat))
+	if (host_network_caveat(s->d, n, s->u->domain, caveat))
 		report_finding(s->j->out, FINDING_WARNING, "%s", caveat);
 }
 
@@ -506,7 +507,8 @@ void host_check_needs(const struct host_audit *j, const struct vt_unitconf *u,
 	char definition[HOST_DEFINITION_MAX], edit[VT_READY_TEXT];
 	unsigned before = j->out->errors + j->out->warnings;
 	struct subject s = {.j = j, .u = u, .d = d, .edit = edit};
-	vt_message(edit, sizeof edit, "`%s`%s%.150s", VT_SHELL("virsh", "edit", u->domain),
+	vt_message(edit, sizeof edit, "`%s`%s%.150s",
+		   VT_SHELL("virsh", "edit", vt_domain(d->uuid, u->domain)),
 		   u->drbd ? ", and in " : " on the host that has the VM",
 		   u->drbd ? host_definition(u, definition) : "");
 	for (unsigned i = 0; i < d->needs; i++)

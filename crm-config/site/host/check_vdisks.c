@@ -13,7 +13,7 @@
  * data exists only in one host's memory.
  */
 static bool check_cache(const struct host_audit *j, const struct vt_unitconf *u,
-			const struct host_vdisk *d)
+			const struct host_domain *domain, const struct host_vdisk *d)
 {
 	char definition[HOST_DEFINITION_MAX];
 	bool safe = vm_cache_of(d->cache) == VM_CACHE_DIRECT;
@@ -22,7 +22,9 @@ static bool check_cache(const struct host_audit *j, const struct vt_unitconf *u,
 			      "disk %s of domain %s has cache='unsafe', which ignores the guest's "
 			      "flushes; set cache='none' (`%s`), then restart a VM that runs with "
 			      "it (`vmtwin restart %s`)",
-			      d->target, u->domain, VT_SHELL("virsh", "edit", u->domain), u->name);
+			      d->target, u->domain,
+			      VT_SHELL("virsh", "edit", vt_domain(domain->uuid, u->domain)),
+			      u->name);
 	/*
 	 * The mirror gets each write that goes through its mount, and each flush. DRBD lies below
 	 * the page cache.
@@ -33,7 +35,7 @@ static bool check_cache(const struct host_audit *j, const struct vt_unitconf *u,
 			       "the guest has flushed, but the host caches the data a second time; "
 			       "set cache='none' (`%s`, and in %s)",
 			       d->target, u->domain, d->cache[0] ? d->cache : "default",
-			       VT_SHELL("virsh", "edit", u->domain),
+			       VT_SHELL("virsh", "edit", vt_domain(domain->uuid, u->domain)),
 			       host_definition(u, definition));
 	else if (d->writable && !safe)
 		report_finding(j->out, FINDING_ERROR,
@@ -41,7 +43,7 @@ static bool check_cache(const struct host_audit *j, const struct vt_unitconf *u,
 			       "memory is missing on the other host; set cache='none' (`%s`, and "
 			       "in %s)",
 			       d->target, u->domain, d->cache[0] ? d->cache : "default",
-			       VT_SHELL("virsh", "edit", u->domain),
+			       VT_SHELL("virsh", "edit", vt_domain(domain->uuid, u->domain)),
 			       host_definition(u, definition));
 	return safe;
 }
@@ -66,7 +68,7 @@ static bool can_be_tuned(const struct host_audit *j, const struct host_vdisk *d)
  * QEMU does not flush, although the guest takes a write for durable.
  */
 static void check_flushes(const struct host_audit *j, const struct vt_unitconf *u,
-			  const struct host_vdisk *d)
+			  const struct host_domain *domain, const struct host_vdisk *d)
 {
 	bool raw = !d->format[0] || strcmp(d->format, "raw") == 0;
 	if (u->mode != VT_FLUSH || !d->writable || d->place != VT_IN_UNIT)
@@ -80,7 +82,8 @@ static void check_flushes(const struct host_audit *j, const struct vt_unitconf *
 			       d->target, u->domain, d->bus, u->name);
 	const char *by_command = VT_WORD("run `vmtwin tune-disks %s`", u->name);
 	const char *by_hand =
-	    VT_WORD("set io='native' in <driver> (`%s`)", VT_SHELL("virsh", "edit", u->domain));
+	    VT_WORD("set io='native' in <driver> (`%s`)",
+		    VT_SHELL("virsh", "edit", vt_domain(domain->uuid, u->domain)));
 	const char *remedy = can_be_tuned(j, d) ? by_command : by_hand;
 	if (raw && strcmp(d->io, "native") != 0 && strcmp(d->io, "io_uring") != 0)
 		report_finding(j->out, FINDING_WARNING,
@@ -92,7 +95,7 @@ static void check_flushes(const struct host_audit *j, const struct vt_unitconf *
 }
 
 static void check_tuning(const struct host_audit *j, const struct vt_unitconf *u,
-			 const struct host_vdisk *d)
+			 const struct host_domain *domain, const struct host_vdisk *d)
 {
 	if (d->has_iothread && qemu_major(j) > 0 && qemu_major(j) < VM_QEMU_FOR_IOTHREADS)
 		report_finding(j->out, FINDING_WARNING,
@@ -101,7 +104,8 @@ static void check_tuning(const struct host_audit *j, const struct vt_unitconf *u
 			       "virtnbdbackup's. vmtwin's own backups are safe. If you use such a "
 			       "tool, remove io and iothread from <driver> (`%s`), and restart the "
 			       "VM",
-			       d->target, u->domain, VT_SHELL("virsh", "edit", u->domain));
+			       d->target, u->domain,
+			       VT_SHELL("virsh", "edit", vt_domain(domain->uuid, u->domain)));
 	if (can_be_tuned(j, d) && d->place == VT_IN_UNIT && !u->drbd)
 		report_finding(j->out, FINDING_WARNING,
 			       "disk %s of domain %s is slower than it need be: with io='threads', "
@@ -112,13 +116,13 @@ static void check_tuning(const struct host_audit *j, const struct vt_unitconf *u
 
 /* Reports a disk whose source is missing. Returns true if it has done so. */
 static bool check_missing(const struct host_audit *j, const struct vt_unitconf *u,
-			  const struct host_vdisk *d)
+			  const struct host_domain *domain, const struct host_vdisk *d)
 {
 	char command[VT_READY_TEXT];
 	bool missing = d->here == TRISTATE_NO;
 	if (missing && d->in_use && d->lasting)
 		host_report_unready(j, VT_READY_NO, VT_READY_DATA,
-				    host_block_copy_command(u, d, command),
+				    host_block_copy_command(u, domain, d, command),
 				    "disk %s of domain %s: %s was deleted or renamed; QEMU may "
 				    "have the only copy, so do not stop the VM before the disk is "
 				    "copied",
@@ -132,7 +136,8 @@ static bool check_missing(const struct host_audit *j, const struct vt_unitconf *
 				    "verify %s`); with --list, that shows copies which a resync "
 				    "has kept",
 				    d->target, u->domain, d->source, host_here(j),
-				    VT_SHELL("virsh", "edit", u->domain), u->name);
+				    VT_SHELL("virsh", "edit", vt_domain(domain->uuid, u->domain)),
+				    u->name);
 	else if (missing)
 		host_report_unready(j, VT_READY_NO, VT_READY_HOST,
 				    d->file && !d->lasting
@@ -141,7 +146,7 @@ static bool check_missing(const struct host_audit *j, const struct vt_unitconf *
 				    "disk %s of domain %s: %s is not on %s: the VM can't start; "
 				    "put it there, or remove the disk (`%s`)",
 				    d->target, u->domain, d->source, host_here(j),
-				    VT_SHELL("virsh", "edit", u->domain));
+				    VT_SHELL("virsh", "edit", vt_domain(domain->uuid, u->domain)));
 	return missing;
 }
 
@@ -180,22 +185,23 @@ static void check_vdisk(const struct host_audit *j, const struct vt_unitconf *u,
 			const struct host_domain *domain, const struct host_vdisk *d)
 {
 	char command[VT_READY_TEXT];
-	bool safe = check_cache(j, u, d);
+	bool safe = check_cache(j, u, domain, d);
 	if (safe) /* what goes through the page cache is mirrored as in mode sync */
-		check_flushes(j, u, d);
-	check_tuning(j, u, d);
+		check_flushes(j, u, domain, d);
+	check_tuning(j, u, domain, d);
 	bool missing = d->here == TRISTATE_NO;
 	if (missing && d->lasting)
 		host_record_start_obstacle(j, "",
 					   VT_WORD("disk %s: %s is missing; put it there, or "
 						   "remove the disk (`%s`)",
 						   d->target, d->source,
-						   VT_SHELL("virsh", "edit", u->domain)));
+						   VT_SHELL("virsh", "edit",
+							    vt_domain(domain->uuid, u->domain))));
 	if (missing && d->in_use && domain->only_copy.text[0])
 		return;
 	if (d->lasting && d->place == VT_LOCAL)
 		report_not_mirrored(j, u, domain, d);
-	else if (check_missing(j, u, d))
+	else if (check_missing(j, u, domain, d))
 		return;
 	else if (d->redefined)
 		host_report_unready(j, VT_READY_NO, VT_READY_DATA, import_disk(u, d, command),
@@ -232,7 +238,7 @@ static void check_doubled(const struct host_audit *j, const struct vt_unitconf *
 		const char *why =
 		    VT_WORD("disks %s and %s are both %.300s; remove one of them (`%s`)",
 			    other->target, d->target, d->source,
-			    VT_SHELL("virsh", "edit", u->domain));
+			    VT_SHELL("virsh", "edit", vt_domain(domain->uuid, u->domain)));
 		host_report_unready(j, VT_READY_NO, VT_READY_DATA, "",
 				    "domain %s can't start again: %s", u->domain, why);
 		host_record_start_obstacle(j, "", why);
@@ -296,9 +302,10 @@ static void check_live_cache(const struct host_audit *j, const struct vt_unitcon
 
 /* Checks a disk of a VM on DRBD. Returns true if it is the unit's DRBD device. */
 static bool check_drbd_vdisk(const struct host_audit *j, const struct vt_unitconf *u,
-			     const struct host_vdisk *d, const char *device)
+			     const struct host_domain *domain, const struct host_vdisk *d,
+			     const char *device)
 {
-	bool safe = check_cache(j, u, d), ours = strcmp(d->source, device) == 0;
+	bool safe = check_cache(j, u, domain, d), ours = strcmp(d->source, device) == 0;
 	char definition[HOST_DEFINITION_MAX];
 	host_definition(u, definition);
 	if (ours && (d->file || (d->format[0] && strcmp(d->format, "raw") != 0)))
@@ -308,8 +315,9 @@ static bool check_drbd_vdisk(const struct host_audit *j, const struct vt_unitcon
 			       "cache='none'/> (`%s`, and in %s)",
 			       d->target, u->domain, device, d->file ? "file" : "block",
 			       d->format[0] ? d->format : "raw",
-			       VT_SHELL("virsh", "edit", u->domain), definition);
-	else if (!ours && d->source[0] && !check_missing(j, u, d))
+			       VT_SHELL("virsh", "edit", vt_domain(domain->uuid, u->domain)),
+			       definition);
+	else if (!ours && d->source[0] && !check_missing(j, u, domain, d))
 		report_finding(j->out, FINDING_WARNING,
 			       "disk %s of domain %s: %s is not on DRBD: after a failover it is "
 			       "missing or different; put it on %s, or remove the disk",
@@ -325,13 +333,13 @@ static void check_drbd_vdisks(const struct host_audit *j, const struct config_un
 {
 	bool found = false;
 	for (unsigned i = 0; i < d->disks; i++)
-		found |= check_drbd_vdisk(j, &u->conf, &d->disk[i], u->drbd_device);
+		found |= check_drbd_vdisk(j, &u->conf, d, &d->disk[i], u->drbd_device);
 	if (!found && !d->more_disks)
 		report_finding(j->out, FINDING_ERROR,
 			       "domain %s has no disk on %s, the unit's drbd_device: its data is "
 			       "on this host only; `%s`",
 			       u->conf.domain, u->drbd_device,
-			       VT_SHELL("virsh", "edit", u->conf.domain));
+			       VT_SHELL("virsh", "edit", vt_domain(d->uuid, u->conf.domain)));
 }
 
 void host_check_vdisks(const struct host_audit *j, unsigned number, const struct host_domain *d)

@@ -80,7 +80,8 @@ static void check_memory(const struct host_audit *j, const struct vt_unitconf *u
 				    "the VM can't start; give it less (`%s`)",
 				    u->domain, (unsigned long long)(d->memory_kib >> 10),
 				    host_here(j), (unsigned long long)(m->total >> 10),
-				    VT_SHELL("virsh", "setmaxmem", u->domain, "SIZE", "--config"));
+				    VT_SHELL("virsh", "setmaxmem", vt_domain(d->uuid, u->domain),
+					     "SIZE", "--config"));
 	else if (m->coming > m->available)
 		host_report_unready(j, VT_READY_DOUBT, VT_READY_HOST, "",
 				    "memory of domain %s: the VMs that would come to %s have %llu "
@@ -110,8 +111,8 @@ static bool check_definition(const struct host_audit *j, const struct vt_unitcon
 				    "be started from it; correct it on the host that has the "
 				    "unit's files, or save libvirt's there: `%s`",
 				    u->domain, definition, d->problem,
-				    VT_SHELL("virsh", "dumpxml", u->domain, "--inactive",
-					     "--security-info"));
+				    VT_SHELL("virsh", "dumpxml", vt_domain(d->uuid, u->domain),
+					     "--inactive", "--security-info"));
 	else if (d->unfilled && !j->ready)
 		report_finding(j->out, FINDING_WARNING,
 			       "domain %s cannot be checked yet: the first copy from %s brings its "
@@ -123,18 +124,21 @@ static bool check_definition(const struct host_audit *j, const struct vt_unitcon
 				    "that file; save its definition there on the host that has the "
 				    "VM: `%s`",
 				    u->domain, definition, d->problem,
-				    VT_SHELL("virsh", "dumpxml", u->domain, "--inactive",
-					     "--security-info"));
+				    VT_SHELL("virsh", "dumpxml", vt_domain(d->uuid, u->domain),
+					     "--inactive", "--security-info"));
 	return d->source != HOST_S_NONE;
 }
 
 /* virsh undefine is not offered as the remedy, because somebody must inspect that VM first. */
 static void check_namesake(const struct host_audit *j, const struct vt_unitconf *u,
-			   const char *other)
+			   const struct host_domain *d)
 {
+	const char *other = d->namesake;
 	if (strcmp(other, u->domain) == 0)
 		host_report_unready(j, VT_READY_NO, VT_READY_HOST,
-				    VT_SHELL("virsh", "domrename", other, VT_WORD("%s-old", other)),
+				    VT_SHELL("virsh", "domrename",
+					     vt_domain(d->namesake_uuid, other),
+					     VT_WORD("%s-old", other)),
 				    "domain %s can't be defined on %s: libvirt there has another "
 				    "VM of that name",
 				    u->domain, host_here(j));
@@ -144,7 +148,8 @@ static void check_namesake(const struct host_audit *j, const struct vt_unitconf 
 				    "there, which has other disks; give that a new uuid, or if "
 				    "nobody needs it: `%s`",
 				    u->domain, host_here(j), other,
-				    VT_SHELL("virsh", "undefine", other, "--keep-nvram",
+				    VT_SHELL("virsh", "undefine",
+					     vt_domain(d->namesake_uuid, other), "--keep-nvram",
 					     "--keep-tpm"));
 }
 
@@ -194,7 +199,8 @@ void host_check_domain(const struct host_audit *j, unsigned number, const struct
 	const struct vt_unitconf *u = &j->f->unit[number];
 	if (d->autostart == TRISTATE_YES)
 		config_advise(j->out, FINDING_ERROR,
-			      VT_SHELL("virsh", "autostart", u->domain, "--disable"),
+			      VT_SHELL("virsh", "autostart", vt_domain(d->libvirt_uuid, u->domain),
+				       "--disable"),
 			      "autostart of domain %s is on: libvirt would start it without asking "
 			      "the cluster",
 			      u->domain);
@@ -233,19 +239,19 @@ void host_check_domain(const struct host_audit *j, unsigned number, const struct
 	if (d->refused[0])
 		host_report_unready(j, VT_READY_NO, VT_READY_DATA, "", "%s", d->refused);
 	if (d->namesake[0])
-		check_namesake(j, u, d->namesake);
+		check_namesake(j, u, d);
 	if (d->unfit[0])
 		host_report_unready(j, VT_READY_NO, VT_READY_HOST, "",
 				    "domain %s can't start on %s: %s; install the same QEMU and "
 				    "firmware on both hosts, or choose what both have (`%s`)",
 				    u->domain, host_here(j), d->unfit,
-				    VT_SHELL("virsh", "edit", u->domain));
+				    VT_SHELL("virsh", "edit", vt_domain(d->uuid, u->domain)));
 	if (d->live_unknown)
 		host_report_unready(j, VT_READY_DOUBT, VT_READY_HOST, "",
 				    "domain %s: it is unknown which disks it runs with on %s; see "
 				    "`%s`",
 				    u->domain, host_here(j),
-				    VT_SHELL("virsh", "dumpxml", u->domain));
+				    VT_SHELL("virsh", "dumpxml", vt_domain(d->uuid, u->domain)));
 	if (d->unanswered)
 		host_report_unready(j, VT_READY_DOUBT, VT_READY_HOST, "",
 				    "domain %s: libvirt on %s does not list its networks, secrets, "

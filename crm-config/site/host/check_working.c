@@ -8,7 +8,7 @@
 #include "vm/definition/kinds.h"
 
 void host_check_working(const struct host_audit *j, const struct vt_unitconf *u,
-			const struct host_need *n, const char *subject)
+			const struct host_domain *d, const struct host_need *n, const char *subject)
 {
 	struct vt_surroundings *around = j->ready ? &j->ready->around : NULL;
 	if (around && n->uplink == HOST_UPLINK_WIRED)
@@ -38,7 +38,7 @@ void host_check_working(const struct host_audit *j, const struct vt_unitconf *u,
 				    "there; install tzdata or tzdata-legacy, or correct <clock> "
 				    "(`%s`)",
 				    subject, n->name, host_here(j),
-				    VT_SHELL("virsh", "edit", u->domain));
+				    VT_SHELL("virsh", "edit", vt_domain(d->uuid, u->domain)));
 }
 
 void host_check_answers(const struct host_audit *j, const struct vt_unitconf *u,
@@ -53,8 +53,8 @@ void host_check_answers(const struct host_audit *j, const struct vt_unitconf *u,
 				    u->domain, d->hanging_file.path, host_here(j), VT_ANSWER_S);
 	if (!medium->path[0])
 		return;
-	const char *eject =
-	    VT_SHELL("virsh", "change-media", u->domain, medium->drive, "--eject", "--config");
+	const char *eject = VT_SHELL("virsh", "change-media", vt_domain(d->uuid, u->domain),
+				     medium->drive, "--eject", "--config");
 	host_report_unready(j, VT_READY_DOUBT, VT_READY_HOST, d->running ? eject : "",
 			    "drive %s of domain %s has %.300s, whose share does not answer on %s: "
 			    "the VM would start with an empty drive; check the server of that "
@@ -78,9 +78,11 @@ const char *host_doubt_text(const struct host_domain *d, const struct host_need 
 		   "domain %s has %s, which %s. vmtwin cannot tell whether the VM would work on "
 		   "both hosts. Change it (`%s`), or try a restart on the other host, and record "
 		   "that it works (`%s`). Type either on the host that has the VM",
-		   domain, doubt->name, doubt->reason, VT_SHELL("virsh", "edit", domain),
-		   VT_SHELL("virsh", "metadata", domain, DEF_TRIED_URI, "--config", "--key",
-			    "vmtwin", "--set", VT_WORD("<tried>%s</tried>", record)));
+		   domain, doubt->name, doubt->reason,
+		   VT_SHELL("virsh", "edit", vt_domain(d->uuid, domain)),
+		   VT_SHELL("virsh", "metadata", vt_domain(d->uuid, domain), DEF_TRIED_URI,
+			    "--config", "--key", "vmtwin", "--set",
+			    VT_WORD("<tried>%s</tried>", record)));
 	return out;
 }
 

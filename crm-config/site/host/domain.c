@@ -88,6 +88,8 @@ int host_domain_parse(struct host_domain *d, const char *xml, struct vt_fail *fa
 			 root ? (const char *)root->name : "", root ? ">" : "");
 		return vt_fail(fail, -EINVAL, "it is not the XML of a domain: %s", why);
 	}
+	if (strlen(def.uuid) == sizeof d->uuid - 1)
+		vt_xml_copy(d->uuid, sizeof d->uuid, def.uuid);
 	vt_xml_copy(d->machine, sizeof d->machine, def.machine);
 	vt_xml_copy(d->cpu_mode, sizeof d->cpu_mode, def.cpu.mode);
 	d->memory_kib = def.memory_kib;

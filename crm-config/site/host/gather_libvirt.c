@@ -13,6 +13,7 @@
 #include "vm/disks/same_vm.h"
 #include "vm/disks/volume.h"
 #include "vm/running/connect.h"
+#include "vm/running/domain.h"
 #include "base/paths.h"
 #include "base/text/xml.h"
 #include "crm-config/site/host/parts.h"
@@ -105,6 +106,9 @@ void host_libvirt_domain(struct host_libvirt *l, const char *name, struct host_d
 		virDomainPtr dom = l->domain[i];
 		if (strcmp(virDomainGetName(dom), name) != 0)
 			continue;
+		vm_uuid(dom, d->libvirt_uuid);
+		if (!d->uuid[0])
+			vt_xml_copy(d->uuid, sizeof d->uuid, d->libvirt_uuid);
 		bool lasting = virDomainIsPersistent(dom) == 1;
 		if (lasting && virDomainGetAutostart(dom, &autostart) == 0)
 			d->autostart = tristate_of(autostart);
@@ -339,8 +343,10 @@ static void find_namesake(const struct host_libvirt *l, const struct vt_unitconf
 		virDomainGetUUIDString(l->domain[i], theirs);
 		bool same_name = strcmp(name, u->domain) == 0,
 		     same_uuid = strcasecmp(theirs, def->uuid) == 0;
-		if (same_name != same_uuid && !vm_is_same(l->domain[i], def, u->directory, at))
-			vt_xml_copy(d->namesake, sizeof d->namesake, name);
+		if (same_name == same_uuid || vm_is_same(l->domain[i], def, u->directory, at))
+			continue;
+		vt_xml_copy(d->namesake, sizeof d->namesake, name);
+		vt_xml_copy(d->namesake_uuid, sizeof d->namesake_uuid, theirs);
 	}
 }
 

@@ -12,6 +12,7 @@
 #include "vm/running/only_copy.h"
 #include "base/report/ready.h"
 #include "base/report/versions.h"
+#include "base/text/domain.h"
 #include "crm-config/plan/cluster/check.h"
 #include "crm-config/site/host/facts.h"
 #include "crm-config/site/host/updates.h"
@@ -204,6 +205,8 @@ enum host_source { HOST_S_NONE, HOST_S_LIBVIRT, HOST_S_FILE }; /* where the doma
 
 struct host_domain {
 	enum host_source source;
+	char uuid[VT_UUID_TEXT];	 /* in that XML, or else libvirt_uuid; "": not known */
+	char libvirt_uuid[VT_UUID_TEXT]; /* of the domain that has its name on this host */
 	enum tristate autostart;
 	char problem[256]; /* why the file that the VM is started from can't be read */
 	/* The definition is missing, and libvirt does not know the VM: it has never been here. */
@@ -230,7 +233,8 @@ struct host_domain {
 	bool sealed_secrets; /* libvirt encrypts their files with a key of its host */
 	bool local_time;     /* as in struct def_vm */
 	char namesake[128];  /* another VM in libvirt that has its name or its uuid; "": none */
-	char unfit[400];     /* why QEMU here can't run that machine or CPU; "": it can */
+	char namesake_uuid[VT_UUID_TEXT];
+	char unfit[400]; /* why QEMU here can't run that machine or CPU; "": it can */
 	uint64_t memory_kib;
 	/* The size of its huge pages: 0 if it uses none, DEF_PAGE_DEFAULT for the default size. */
 	uint64_t page_kib;

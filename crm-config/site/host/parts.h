@@ -57,8 +57,8 @@ const char *host_fetch_command(const struct host_audit *j, const struct vt_unitc
  * Returns the shell command, built in out, that copies all layers of the disk into the unit while
  * the VM runs, and switches to the copy.
  */
-const char *host_block_copy_command(const struct vt_unitconf *u, const struct host_vdisk *d,
-				    char out[VT_READY_TEXT]);
+const char *host_block_copy_command(const struct vt_unitconf *u, const struct host_domain *domain,
+				    const struct host_vdisk *d, char out[VT_READY_TEXT]);
 
 /* Returns the number of named units, limited to the size of the tables (VT_UNITS_MAX). */
 unsigned host_units(const struct config_facts *f);
@@ -105,8 +105,8 @@ void host_check_needs(const struct host_audit *j, const struct vt_unitconf *u,
  * If the guest may be unreachable over network n after a move, writes the reason to out and returns
  * out. Returns NULL otherwise.
  */
-const char *host_network_caveat(const struct host_need *n, const char *domain,
-				char out[VT_ADVICE_MAX]);
+const char *host_network_caveat(const struct host_domain *d, const struct host_need *n,
+				const char *domain, char out[VT_ADVICE_MAX]);
 /* Checks DRBD's module and tools, and the file, volume and state of each unit on DRBD. */
 void host_check_drbd(const struct host_audit *j);
 /* Checks that the other host has the same configuration files, if its facts are given. */
@@ -325,7 +325,8 @@ bool host_script_sets(const char *text, const char *variable, const char *value,
  * time zone. subject names it in messages, as in "bridge of domain vm1".
  */
 void host_check_working(const struct host_audit *j, const struct vt_unitconf *u,
-			const struct host_need *n, const char *subject);
+			const struct host_domain *d, const struct host_need *n,
+			const char *subject);
 /* Reports a file or medium of the domain that is on a share which does not answer. */
 void host_check_answers(const struct host_audit *j, const struct vt_unitconf *u,
 			const struct host_domain *d);

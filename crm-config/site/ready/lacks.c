@@ -36,7 +36,7 @@ struct work {
 
 /*
  * Reports a VM of the same name in this host's libvirt. On the VM's own host that is expected. On
- * the other host it may be the newer of the two.
+ * the other host it may be the newer of the two, and have another UUID.
  */
 static void print_twin(struct host_libvirt *libvirt, struct work *w)
 {
@@ -52,13 +52,17 @@ static void print_twin(struct host_libvirt *libvirt, struct work *w)
 	struct stat st;
 	struct tm tm;
 	char when[32];
+	const char *give_up =
+	    VT_WORD("to give it up there: `%s`",
+		    VT_SHELL("virsh", "undefine", vt_domain(w->domain.libvirt_uuid, w->unit.domain),
+			     "--keep-nvram", "--keep-tpm"));
 	if (live)
-		lack_print(LACK_TWIN, "a VM of this name runs there");
+		lack_print(LACK_TWIN, VT_WORD("a VM of this name runs there; %s", give_up));
 	else if (image[0] && stat(image, &st) == 0 &&
 		 strftime(when, sizeof when, "%F %T UTC", gmtime_r(&st.st_mtime, &tm)))
 		lack_print(LACK_TWIN,
-			   VT_WORD("a VM of this name is off there; %s was last written %s", image,
-				   when));
+			   VT_WORD("a VM of this name is off there; %s was last written %s; %s",
+				   image, when, give_up));
 	w->domain.autostart = TRISTATE_UNKNOWN; /* adopt switches it off */
 	w->untried = w->domain.running;
 	w->domain.running = false;
@@ -73,7 +77,8 @@ static void print_missing_disk(struct work *w, const struct vm_missing_file *l)
 		return;
 	printf("disk %s is not mirrored, and %s is not there; put it there, or remove the disk "
 	       "(`%s`)\n",
-	       l->disk->target, l->name, VT_SHELL("virsh", "edit", w->unit.domain));
+	       l->disk->target, l->name,
+	       VT_SHELL("virsh", "edit", vt_domain(w->domain.uuid, w->unit.domain)));
 	w->lacks_disk = true;
 }
 
@@ -115,7 +120,7 @@ static void pass_networks(struct work *w)
 	struct host_domain *d = &w->domain;
 	for (struct host_need *n = d->need; n < d->need + d->needs; n++) {
 		char caveat[VT_ADVICE_MAX];
-		if (host_network_caveat(n, w->unit.domain, caveat))
+		if (host_network_caveat(&w->domain, n, w->unit.domain, caveat))
 			lack_print(LACK_WARNING, caveat);
 		if (n->kind != DEF_NETWORK || n->here != TRISTATE_YES)
 			continue;

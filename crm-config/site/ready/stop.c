@@ -99,7 +99,9 @@ static int try_beside(struct work *w)
 	if (result.outcome == TRIAL_FAILED)
 		return refuse(VT_WORD("a trial start has failed: %s; correct that on the host, or "
 				      "in the definition (`%s`)",
-				      result.reason, VT_SHELL("virsh", "edit", w->unit.domain)),
+				      result.reason,
+				      VT_SHELL("virsh", "edit",
+					       vt_domain(w->domain.uuid, w->unit.domain))),
 			      NULL, NULL);
 	return 0;
 }

@@ -9,6 +9,7 @@
 
 #include "base/os/replace.h"
 #include "base/conf/trust.h"
+#include "base/os/domain_files.h"
 #include "base/text/shell.h"
 #include "ra/vm/definition/definition.h"
 #include "vm/disks/disks.h"
@@ -71,7 +72,8 @@ static char *read_text(struct vm *vm, const char *known, struct vm_saved *saved,
 				 "sure that the VM is colocated with the promoted mirror and "
 				 "ordered after it",
 				 vm->config, fail.text,
-				 VT_SHELL("virsh", "dumpxml", vm->domain, "--inactive"));
+				 VT_SHELL("virsh", "dumpxml", VT_DOMAIN_HERE(vm->domain),
+					  "--inactive"));
 		return NULL;
 	}
 	return text;
@@ -106,8 +108,8 @@ static bool is_put_back(const struct vm *vm, const char *text)
 
 static struct timespec time_of_libvirts(const struct vm *vm)
 {
-	char path[sizeof VM_DEFINITIONS_DIR + sizeof vm->domain + 8];
-	snprintf(path, sizeof path, VM_DEFINITIONS_DIR "/%s.xml", vm->domain);
+	char path[sizeof VT_DEFINED_DIR + sizeof vm->domain + 8];
+	snprintf(path, sizeof path, VT_DEFINED_DIR "/%s.xml", vm->domain);
 	return time_of(vm_is_local_qemu(vm) ? path : "");
 }
 
@@ -180,8 +182,8 @@ static enum ocf_code refuse_unclear(const struct vm *vm)
 			"use it, check its disks, then: %s. To give it up: %s. Then: pcs resource "
 			"cleanup %s",
 			vm->domain,
-			VT_SHELL("virsh", "dumpxml", vm->domain, "--inactive", "--security-info",
-				 VT_INTO, vm->config),
+			VT_SHELL("virsh", "dumpxml", VT_DOMAIN_HERE(vm->domain), "--inactive",
+				 "--security-info", VT_INTO, vm->config),
 			VT_SHELL("touch", vm->config), vm->run->instance);
 }
 

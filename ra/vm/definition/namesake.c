@@ -42,18 +42,18 @@ static enum ocf_code rename_back(struct vm *vm, virDomainPtr dom, const char *na
 				"domain with its uuid, %s, whose disks are not those of %s. If %s "
 				"is a copy, give it a uuid of its own; if nobody needs it: %s",
 				vm->domain, name, vm->domain, name,
-				VT_SHELL("virsh", "undefine", name));
+				VT_SHELL("virsh", "undefine", VM_DOMAIN(dom)));
 	if (virDomainIsActive(dom) != 0)
 		return ocf_fail(OCF_ERR_GENERIC,
 				"domain %s already runs on this host under the name %s, outside "
 				"the cluster; shut it down: %s",
-				vm->domain, name, VT_SHELL("virsh", "shutdown", name));
+				vm->domain, name, VT_SHELL("virsh", "shutdown", VM_DOMAIN(dom)));
 	if (virDomainRename(dom, vm->domain, 0) != 0)
 		return ocf_fail(OCF_ERR_GENERIC,
 				"libvirt on this host knows domain %s as %s and can't rename it: "
 				"%s; try: %s",
 				vm->domain, name, virGetLastErrorMessage(),
-				VT_SHELL("virsh", "domrename", name, vm->domain));
+				VT_SHELL("virsh", "domrename", VM_DOMAIN(dom), vm->domain));
 	vm_unit_log(vm,
 		    "libvirt on this host knew the VM as %s, and knows it as %s now; its name is "
 		    "that of the unit's file (domain) on both hosts",
@@ -100,7 +100,8 @@ int vm_undefine_namesake(struct vm *vm, const char *xml, struct vt_fail *fail)
 			"libvirt on this host has another domain %s, whose disks are not this "
 			"VM's; rename it: %s",
 			vm->domain,
-			VT_SHELL("virsh", "domrename", vm->domain, VT_WORD("%s-old", vm->domain)));
+			VT_SHELL("virsh", "domrename", VM_DOMAIN(old),
+				 VT_WORD("%s-old", vm->domain)));
 	else if (virDomainSnapshotNum(old, 0) <= 0 && virDomainIsActive(old) == 0)
 		rc = virDomainUndefineFlags(old, VIR_DOMAIN_UNDEFINE_MANAGED_SAVE |
 						     VIR_DOMAIN_UNDEFINE_KEEP_NVRAM |

@@ -128,7 +128,7 @@ static enum ocf_code monitor_paused(struct vm *vm, virDomainPtr dom, const char 
 	bool asleep = vm_is_asleep(dom);
 	vt_condition_set(&vm->conditions, asleep ? VT_ASLEEP : VT_PAUSED, what);
 	return ocf_fail(OCF_DEGRADED, PAUSE_MARK "%s is %s; to continue: %s", vm->domain, what,
-			VT_SHELL("virsh", asleep ? "dompmwakeup" : "resume", vm->domain));
+			VT_SHELL("virsh", asleep ? "dompmwakeup" : "resume", VM_DOMAIN(dom)));
 }
 
 /*

@@ -115,7 +115,7 @@ static void add_watches(struct saver *w)
 		bool own;
 		uint32_t mask;
 	} places[PLACES] = {
-	    [DEFINITIONS] = {VM_DEFINITIONS_DIR, false, IN_MOVED_TO | IN_DELETE},
+	    [DEFINITIONS] = {VT_DEFINED_DIR, false, IN_MOVED_TO | IN_DELETE},
 	    [STATUS] = {VM_STATUS_DIR, false, IN_MOVED_TO},
 	    [SNAPSHOT_DIRS] = {"/var/lib/libvirt/qemu/snapshot", false, IN_CREATE},
 	    [CHECKPOINT_DIRS] = {"/var/lib/libvirt/qemu/checkpoint", false, IN_CREATE},

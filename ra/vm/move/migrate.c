@@ -122,10 +122,11 @@ static void call(struct migration *m, const struct vm_stream *stream)
 	virTypedParamsAddInt(&params, &count, &cap, VIR_MIGRATE_PARAM_AUTO_CONVERGE_INCREMENT,
 			     THROTTLE_STEP);
 	snprintf(uri, sizeof uri, "qemu+unix:///system?socket=%s", m->carriers.libvirt_at.sun_path);
+	char uuid[VT_UUID_TEXT];
 	virConnectPtr conn = vm_libvirt_open(m->vm->uri);
 	virDomainPtr dom = NULL;
 	if (conn)
-		dom = virDomainLookupByName(conn, m->vm->domain);
+		dom = virDomainLookupByUUIDString(conn, vm_uuid(m->vm->dom, uuid));
 	if (dom && virDomainMigrateToURI3(dom, uri, params, (unsigned)count, flags) == 0)
 		m->result->fail.code = 0;
 	else

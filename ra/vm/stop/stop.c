@@ -247,7 +247,7 @@ static enum vm_seen end_domain(struct vm *vm, virDomainPtr dom, enum vm_seen see
 		vm_unit_log(vm,
 			    "the cluster stops the VM: its guest has %ld s to shut down; to stop "
 			    "it at once: %s",
-			    guest_ms_left(vm) / 1000, VT_SHELL("virsh", "destroy", vm->domain));
+			    guest_ms_left(vm) / 1000, VT_SHELL("virsh", "destroy", VM_DOMAIN(dom)));
 		seen = vm_shut_down(vm, dom, &limits, what, fail);
 	}
 	if (seen == VM_UNKNOWN)

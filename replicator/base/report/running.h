@@ -10,8 +10,8 @@
 #include <time.h>
 
 #include "base/data/kv.h"
+#include "base/os/domain_files.h"
 
-#define VT_RUNNING_DIR "/run/libvirt/qemu"
 #define VT_UNPROTECTED_NAMES 300
 #define VT_UNPROTECTED_TEXT (2 * VT_UNPROTECTED_NAMES + 32)
 

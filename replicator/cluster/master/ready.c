@@ -151,6 +151,8 @@ void master_ready_put(const struct master_unit *unit, struct vt_kv *kv)
 	vt_conditions_put(&e->conditions, kv);
 	vt_kv_add(kv, "vm-runs", "%d", unit->vm_since != 0);
 	vt_kv_add(kv, "vm-since", "%lld", (long long)unit->vm_since);
+	if (unit->vm_uuid[0])
+		vt_kv_add(kv, "vm-uuid", "%s", unit->vm_uuid);
 	if (e->stop_s >= 0)
 		vt_kv_add(kv, "stop_s", "%ld", e->stop_s);
 	if (vt_progress_runs(&e->memory))

@@ -57,6 +57,10 @@ void master_running_follow(struct master *m)
 	     unit = unit->next, i++) {
 		bool changed = unprotected_changed || unit->vm_since != scan.since[i];
 		unit->vm_since = scan.since[i];
+		if (!unit->vm_since)
+			unit->vm_uuid[0] = '\0';
+		else if (changed)
+			vt_domain_uuid_in(VT_RUNNING_DIR, unit->conf.domain, unit->vm_uuid);
 		/* A worker that is being attached is not to be reported as stopped. */
 		if (changed && unit->has_conf && (unit->has_status || unit->state == MASTER_DOWN))
 			master_send_status(unit);

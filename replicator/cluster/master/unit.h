@@ -12,6 +12,7 @@
 #include "base/conf/unitconf.h"
 #include "base/data/kv.h"
 #include "base/report/progress.h"
+#include "base/text/domain.h"
 #include "cluster/master/disk.h"
 #include "cluster/master/publish.h"
 #include "cluster/master/queue.h"
@@ -63,7 +64,8 @@ struct master_unit {
 	struct master_disk disk;
 
 	bool has_status, has_peer_status;
-	time_t vm_since; /* when its QEMU was started on this host; 0: there is none */
+	time_t vm_since;	    /* when its QEMU was started on this host; 0: there is none */
+	char vm_uuid[VT_UUID_TEXT]; /* of that domain, or "" */
 	struct wmsg_status status;
 	struct vt_kv peer_status;
 	struct master_published published[MASTER_KINDS];

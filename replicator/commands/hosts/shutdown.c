@@ -19,6 +19,7 @@
 #include "base/paths.h"
 #include "base/os/dir.h"
 #include "base/conf/quantity.h"
+#include "base/os/domain_files.h"
 #include "base/unit_paths.h"
 #include "base/report/site_down.h"
 #include "base/os/spawn.h"
@@ -213,16 +214,17 @@ static void ask(struct site *s, struct guest *g)
 		log_and_fail_held_writes(g->name, "the VM is stopped by force: the time of vmtwin "
 						  "shutdown is over");
 		g->forced = true;
-		run_virsh(VIRSH("destroy", "--domain", g->name));
+		run_virsh(VIRSH("destroy", "--domain", VT_DOMAIN_HERE(g->name)));
 	} else if (vt_boottime_ns() < g->ask_ns) {
 		return;
 	} else if (g->virsh <= 0) {
 		if (g->ask_ns == 0) /* a paused guest cannot shut down */
-			run_virsh(VIRSH("resume", "--domain", g->name));
-		g->virsh = run_virsh(VIRSH(late ? "destroy" : "shutdown", "--domain", g->name));
+			run_virsh(VIRSH("resume", "--domain", VT_DOMAIN_HERE(g->name)));
+		g->virsh = run_virsh(
+		    VIRSH(late ? "destroy" : "shutdown", "--domain", VT_DOMAIN_HERE(g->name)));
 	} else if (!g->pressed) {
 		g->pressed = true;
-		run_virsh(VIRSH("shutdown", "--mode", "acpi", "--domain", g->name));
+		run_virsh(VIRSH("shutdown", "--mode", "acpi", "--domain", VT_DOMAIN_HERE(g->name)));
 	}
 	g->ask_ns = vt_boottime_in_ms(ASK_AGAIN_MS);
 }

@@ -13,6 +13,7 @@
 #include "base/text/shell.h"
 #include "base/text/xml.h"
 #include "vm/definition/definition.h"
+#include "vm/running/domain.h"
 #include "vm/unit/dirs.h"
 
 #define POLL_MS 500
@@ -182,8 +183,7 @@ static enum exit_code give_up(struct job *job, const struct copy_disk *c, bool m
 		return job_fail(job, "%s. The partial copy was removed", why->text);
 	job->changed = true;
 	return job_fail(job, "%s. %s was kept; `%s` on %s shows whether the VM uses it", why->text,
-			c->to, VT_SHELL("virsh", "domblklist", virDomainGetName(c->dom)),
-			job->self);
+			c->to, VT_SHELL("virsh", "domblklist", VM_DOMAIN(c->dom)), job->self);
 }
 
 static enum exit_code refuse_existing(const struct job *job, const struct copy_disk *c)

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/os/domain_files.h"
 #include "base/paths.h"
 #include "vm/disks/restoring.h"
 #include "vm/running/connect.h"
@@ -127,7 +128,7 @@ enum exit_code job_may_stop_plain(struct job *job, const char *domain)
 		return job_fail(job, "%s. To stop it in spite of that, first run `%s`",
 				VT_ADVICE(.text = only.text, .command = only.command,
 					  .host = job->self),
-				VT_SHELL("virsh", "shutdown", domain));
+				VT_SHELL("virsh", "shutdown", VT_DOMAIN_HERE(domain)));
 	return EX_DONE;
 }
 

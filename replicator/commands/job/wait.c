@@ -10,6 +10,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "base/text/domain.h"
 #include "commands/job/job.h"
 #include "commands/job/progress_line.h"
 #include "cluster/pacemaker/change.h"
@@ -141,7 +142,9 @@ static void show_stops(struct course *c, const struct status_list *list)
 			       "time. "
 			       "To end it at once, run on %s: %s\n",
 			       unit->name, unit->vm.host,
-			       VT_SHELL("virsh", "destroy", unit->domain));
+			       VT_SHELL("virsh", "destroy",
+					vt_domain(unit->host[status_row_of_vm(unit)].vm_uuid,
+						  unit->domain)));
 	}
 	c->slow = any && slow;
 	if (any)

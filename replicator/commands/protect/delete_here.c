@@ -17,6 +17,7 @@
 #include "vm/disks/overlays.h"
 #include "vm/disks/volume.h"
 #include "vm/running/connect.h"
+#include "vm/running/domain.h"
 #include "vm/unit/apparmor.h"
 #include "vm/unit/branch.h"
 #include "vm/unit/destroy.h"
@@ -98,7 +99,7 @@ static int undefine(const struct part *p, struct vt_fail *fail)
 		return 0;
 	if (virDomainIsActive(p->dom) != 0)
 		return vt_fail(fail, -EBUSY, "the VM runs outside of the cluster; end it with `%s`",
-			       VT_SHELL("virsh", "destroy", p->conf.domain));
+			       VT_SHELL("virsh", "destroy", VM_DOMAIN(p->dom)));
 	if (virDomainUndefineFlags(p->dom, flags) < 0)
 		return vt_fail(fail, -EIO, "libvirt does not forget the VM: %s",
 			       virGetLastErrorMessage());

@@ -13,11 +13,13 @@
 
 #include "base/conf/unit_names.h"
 #include "base/os/dir.h"
+#include "base/os/domain_files.h"
 #include "base/os/read_file.h"
 #include "base/text/shell.h"
 #include "base/unit_paths.h"
 #include "cluster/errand/lack.h"
 #include "commands/job/configure.h"
+#include "commands/job/domains.h"
 #include "commands/job/may_stop.h"
 #include "commands/protect/protect_disks.h"
 #include "commands/job/rules.h"
@@ -178,9 +180,8 @@ static enum exit_code find_lacks(struct protect *p)
 	if (p->twins)
 		return job_fail(job,
 				"both hosts have it. Keep the one that runs or was written last. "
-				"On the other host, move its files away, and run `%s`",
-				VT_SHELL("virsh", "undefine", job->subject, "--keep-nvram",
-					 "--keep-tpm"));
+				"On the other host, move its files away, and give it up as shown "
+				"above");
 	if (lacks)
 		return job_fail(job, "it cannot be protected yet, for the reasons above");
 	return EX_DONE;
@@ -202,11 +203,10 @@ static enum exit_code plan(struct protect *p)
 	return code;
 }
 
-/* Uses the domain's id, because the output of `virsh domstate` is translated. */
+/* A VM counts as running while libvirt does not answer. */
 static bool runs(struct job *job)
 {
-	return job_read(job, JOB_CALL_MS, VIRSH("domid", "--domain", job->subject)) != 0 ||
-	       job->output[0] != '-';
+	return job_find_domain(job, JOB_RUNNING_NAME, job->subject) != 0;
 }
 
 /* The VM is never switched off by force, because the guest may be installing updates. */
@@ -226,9 +226,10 @@ static enum exit_code shut_down(struct protect *p)
 				  "its guest has %d minutes for that; to end it at once, run on "
 				  "%s: %s",
 				  JOB_GUEST_MS / 60000, job->self,
-				  VT_SHELL("virsh", "destroy", job->subject));
+				  VT_SHELL("virsh", "destroy", VT_DOMAIN_HERE(job->subject)));
 		if (polls % ASK_AGAIN_POLLS == 0)
-			job_try(job, JOB_CALL_MS, VIRSH("shutdown", "--domain", job->subject));
+			job_try(job, JOB_CALL_MS,
+				VIRSH("shutdown", "--domain", VT_DOMAIN_HERE(job->subject)));
 		poll(NULL, 0, JOB_POLL_MS);
 	}
 	p->left_off = true;
@@ -242,8 +243,7 @@ bool protect_is_unit(const char *unit)
 
 bool protect_is_elsewhere(struct job *job, const char *vm)
 {
-	return job_try(job, JOB_CALL_MS, VIRSH("domid", "--domain", vm)) != 0 &&
-	       job_try(job, JOB_CALL_MS, VIRSH("uri")) == 0;
+	return job_find_domain(job, JOB_ANY_NAME, vm) == 0;
 }
 
 static enum exit_code apply(struct protect *p)
@@ -311,7 +311,8 @@ static enum exit_code make_unit(struct protect *p)
 	if_interrupted(p, "is OFF, and nothing starts it");
 	enum exit_code code = adopt(p, false);
 	if (code != EX_DONE && ran && !protect_is_unit(p->unit) &&
-	    job_try(job, JOB_CALL_MS, VIRSH("start", "--domain", job->subject)) == 0) {
+	    job_try(job, JOB_CALL_MS, VIRSH("start", "--domain", VT_DOMAIN_HERE(job->subject))) ==
+		0) {
 		job_print(job, "runs again as before, and is not protected");
 		p->left_off = false;
 	}
@@ -358,8 +359,7 @@ static bool means_other_vm(struct protect *p)
 {
 	const char *vm = p->job.subject;
 	return strcmp(vm, p->conf.domain) != 0 &&
-	       (strcmp(vm, p->unit) != 0 ||
-		job_try(&p->job, JOB_CALL_MS, VIRSH("domstate", "--domain", vm)) == 0);
+	       (strcmp(vm, p->unit) != 0 || job_find_domain(&p->job, JOB_ANY_NAME, vm) > 0);
 }
 
 /* The host that asks has derived the name without knowing the VMs of this one. */
@@ -369,7 +369,7 @@ static bool takes_name_of_other_vm(struct protect *p)
 	return job_is_relayed() && strcmp(vm, p->unit) != 0 &&
 	       strcmp(vt_unit_name_for(VT_UNIT_DIR, vm, NULL, NULL).text, p->unit) == 0 &&
 	       !protect_is_elsewhere(&p->job, vm) &&
-	       job_try(&p->job, JOB_CALL_MS, VIRSH("domstate", "--domain", p->unit)) == 0;
+	       job_find_domain(&p->job, JOB_ANY_NAME, p->unit) > 0;
 }
 
 /* All units use the cluster's order, because the keys ring0 and so on follow that order. */

@@ -7,6 +7,7 @@
 #include "base/conf/unit_names.h"
 #include "base/paths.h"
 #include "commands/job/configure.h"
+#include "commands/job/domains.h"
 #include "commands/protect/protect.h"
 
 #define ALL_MAX 1024 /* VMs of one host */
@@ -47,8 +48,7 @@ static bool is_taken(void *ctx, const char *name)
 	for (const struct candidate *c = n->first; c < n->now; c++)
 		if (vt_unit_names_clash(c->unit.text, name))
 			return true;
-	return strcmp(name, n->now->vm) != 0 &&
-	       job_try(&n->p->job, JOB_CALL_MS, VIRSH("domstate", "--domain", name)) == 0;
+	return strcmp(name, n->now->vm) != 0 && job_find_domain(&n->p->job, JOB_ANY_NAME, name) > 0;
 }
 
 static void name_unit(struct protect *p, const struct candidate *first, struct candidate *c)

@@ -8,6 +8,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "base/os/domain_files.h"
 #include "base/paths.h"
 #include "base/text/shell.h"
 #include "vm/disks/disks.h"
@@ -16,7 +17,6 @@
 #include "commands/job/room.h"
 #include "commands/job/rules.h"
 
-#define DEFINITIONS_DIR "/etc/libvirt/qemu"
 #define SMALL_BYTES (1ull << 30) /* so much more space is worth a shorter outage */
 
 struct vm_at_hand {
@@ -123,7 +123,7 @@ static enum exit_code define(struct vm_at_hand *v, const struct copy_disk *c)
 				"its outdated disk",
 				c->target, c->to, virGetLastErrorMessage());
 	virDomainFree(dom);
-	dir_flush(DEFINITIONS_DIR);
+	dir_flush(VT_DEFINED_DIR);
 	job_print(v->job, "disk %s is %s now; the original is outdated, and stays as it is",
 		  c->target, c->to);
 	return forget(c);
@@ -176,7 +176,8 @@ static enum exit_code ask_which(const struct vm_at_hand *v, const struct copy_di
 			"an earlier run was interrupted while disk %s switched to its copy %s. %s. "
 			"To keep the original, move the copy away; to keep the copy, enter it, or "
 			"its snapshot, with `%s`. Then run this command again",
-			c->target, c->to, state, VT_SHELL("virsh", "edit", v->job->subject));
+			c->target, c->to, state,
+			VT_SHELL("virsh", "edit", VT_DOMAIN_HERE(v->job->subject)));
 }
 
 static enum exit_code resume(struct vm_at_hand *v, const struct def_disk *defined)

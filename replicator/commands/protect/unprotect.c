@@ -10,6 +10,7 @@
 #include "commands/job/configure.h"
 #include "commands/job/may_stop.h"
 #include "commands/job/rules.h"
+#include "vm/running/domain.h"
 
 struct side {
 	char host[VT_HOST_NAME_MAX + 1];
@@ -186,8 +187,8 @@ static enum exit_code give_back(struct unprotect *u)
 	job_print(&u->job,
 		  "is an ordinary VM on %s now. To start it, now and with the host, run there:",
 		  keeper->host);
-	printf("    %s\n", VT_SHELL("virsh", "start", conf->domain));
-	printf("    %s\n", VT_SHELL("virsh", "autostart", conf->domain));
+	printf("    %s\n", VT_SHELL("virsh", "start", VM_DOMAIN_OF_UNIT(conf)));
+	printf("    %s\n", VT_SHELL("virsh", "autostart", VM_DOMAIN_OF_UNIT(conf)));
 	return EX_DONE;
 }
 
@@ -204,7 +205,8 @@ static enum exit_code end_unit(struct unprotect *u, const struct side *side)
 		  "run on %s, delete the copy, and its definition if it has one, on %s:",
 		  side->host, vt_unitconf_peer(&side->conf, side->host), side->host);
 	printf("    %s\n", VT_SHELL("rm", "-r", side->conf.directory, side->conf.store));
-	printf("    %s\n", VT_SHELL("virsh", "undefine", side->conf.domain, "--nvram"));
+	printf("    %s\n",
+	       VT_SHELL("virsh", "undefine", VM_DOMAIN_OF_UNIT(&side->conf), "--nvram"));
 	return ask(u, side, "destroy");
 }
 

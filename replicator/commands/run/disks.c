@@ -12,6 +12,7 @@
 #include "vm/disks/restoring.h"
 #include "vm/disks/volume.h"
 #include "vm/running/connect.h"
+#include "vm/running/domain.h"
 
 #define SIZE_MAX_MIB (64ull << 20)
 
@@ -97,15 +98,14 @@ enum exit_code disks_new_path(const struct disks *d, const char *name, char path
 
 static enum exit_code change_here(struct disks *d, enum exit_code (*change)(struct disks *d))
 {
+	struct vt_fail fail = {0};
 	d->conn = vm_libvirt_open(VT_LIBVIRT_URI);
-	d->dom = NULL;
-	if (d->conn)
-		d->dom = virDomainLookupByName(d->conn, d->conf.domain);
+	d->dom = vm_domain_of_unit(d->conn, &d->conf, &fail);
 	enum exit_code code;
 	if (d->dom)
 		code = job_lock(&d->job, d->conf.name);
 	else
-		code = disks_fail(d, "find the VM");
+		code = job_fail(&d->job, "%s", fail.text);
 	if (code == EX_DONE)
 		code = job_claim(&d->job, d->conf.name);
 	if (code == EX_DONE && virDomainIsActive(d->dom) != 1)

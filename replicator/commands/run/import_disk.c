@@ -10,6 +10,7 @@
 #include "vm/disks/layers.h"
 #include "vm/disks/disks.h"
 #include "vm/definition/tuning.h"
+#include "vm/running/domain.h"
 #include "commands/run/disks.h"
 #include "commands/job/room.h"
 #include "commands/job/rules.h"
@@ -151,7 +152,8 @@ static enum exit_code refuse_other_job(struct disks *d, const struct import_disk
 	return job_fail(&d->job,
 			"another program, perhaps a backup, is at work on disk %s; wait until `%s` "
 			"on %s shows no job",
-			live->target, VT_SHELL("virsh", "blockjob", d->conf.domain, live->target),
+			live->target,
+			VT_SHELL("virsh", "blockjob", VM_DOMAIN(d->dom), live->target),
 			d->job.self);
 }
 
@@ -166,7 +168,7 @@ static enum exit_code refuse_snapshots(struct disks *d, const struct import_disk
 	return job_fail(&d->job,
 			"%s holds snapshots, which a copy would lack; delete them first (`%s` on "
 			"%s)",
-			disk->source, VT_SHELL("virsh", "snapshot-list", d->conf.domain),
+			disk->source, VT_SHELL("virsh", "snapshot-list", VM_DOMAIN(d->dom)),
 			d->job.self);
 }
 
@@ -183,7 +185,7 @@ static enum exit_code import(struct disks *d)
 	if (plan.verdict == IMPORT_NO_DISK)
 		return job_fail(&d->job,
 				"it has no disk '%s' with an image; `%s` on %s lists its disks",
-				disk->target, VT_SHELL("virsh", "domblklist", d->conf.domain),
+				disk->target, VT_SHELL("virsh", "domblklist", VM_DOMAIN(d->dom)),
 				d->job.self);
 	if (plan.verdict == IMPORT_NOT_LASTING)
 		return job_fail(&d->job,
@@ -195,7 +197,7 @@ static enum exit_code import(struct disks *d)
 				"disk %s is %s now, but would be %s from the next start; say which "
 				"one you want with `%s` on %s",
 				disk->target, live.source, defined.source,
-				VT_SHELL("virsh", "edit", d->conf.domain), d->job.self);
+				VT_SHELL("virsh", "edit", VM_DOMAIN(d->dom)), d->job.self);
 	bool copies = plan.copies;
 	if (refuse_other_job(d, &live) != EX_DONE ||
 	    (copies && strcmp(disk->format, "qcow2") == 0 && refuse_snapshots(d, disk) != EX_DONE))

@@ -7,6 +7,7 @@
 #include "commands/job/mover.h"
 #include "commands/snapshot/snapshot.h"
 #include "monitoring/status/snapshots.h"
+#include "vm/running/domain.h"
 
 enum exit_code snapshot_check_no_libvirt_snapshots(const struct job *job,
 						   const struct vt_unitconf *conf,
@@ -18,7 +19,8 @@ enum exit_code snapshot_check_no_libvirt_snapshots(const struct job *job,
 					"the VM has snapshots of libvirt, which this could make "
 					"unusable. `%s` on the VM's host shows them; delete them "
 					"first",
-					VT_SHELL("virsh", "snapshot-list", conf->domain));
+					VT_SHELL("virsh", "snapshot-list",
+						 VM_DOMAIN_OF_UNIT(conf)));
 	return EX_DONE;
 }
 

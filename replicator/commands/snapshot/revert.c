@@ -31,6 +31,7 @@
 #include "vm/disks/restoring.h"
 #include "vm/disks/spare.h"
 #include "vm/running/connect.h"
+#include "vm/running/domain.h"
 #include "vm/unit/dirs.h"
 #include "vm/unit/tree.h"
 
@@ -257,12 +258,12 @@ static enum exit_code switch_off(struct revert *r)
 	rc = pacemaker_enable(r->vm.id, false, &fail);
 	if (job_finish_cluster_change(job, rc, &fail) != EX_DONE)
 		return EX_FAILED;
-	job_try(job, JOB_CALL_MS, VIRSH("destroy", "--domain", r->conf.domain));
+	job_try(job, JOB_CALL_MS, VIRSH("destroy", "--domain", VM_DOMAIN_OF_UNIT(&r->conf)));
 	if (job_start_or_stop_vm(job, &r->vm, JOB_OFF) != EX_DONE)
 		return EX_FAILED;
 	if (qemu_proc_find(r->conf.domain) > 0)
 		return job_fail(job, "the VM still runs; end it with `%s`",
-				VT_SHELL("virsh", "destroy", r->conf.domain));
+				VT_SHELL("virsh", "destroy", VT_DOMAIN_HERE(r->conf.domain)));
 	if (tree_check_unused_by_others(r->conf.directory, r->conf.domain, &fail) < 0)
 		return job_fail(job, "%s", fail.text);
 	return EX_DONE;

@@ -12,6 +12,7 @@
 #include "base/conf/conffile.h"
 #include "base/conf/secret.h"
 #include "base/conf/trust.h"
+#include "base/os/domain_files.h"
 #include "base/os/read_file.h"
 #include "base/paths.h"
 #include "base/text/shell.h"
@@ -257,8 +258,8 @@ static void print_done(const struct create_job *job, bool immutable)
 		printf("  note: there is no %s.xml among the files; the VM is started from this "
 		       "file, so save its definition now: `%s`\n",
 		       c->domain,
-		       VT_SHELL("virsh", "dumpxml", c->domain, "--inactive", "--security-info",
-				VT_PIPE, "install", "-m", "600", "/dev/stdin",
+		       VT_SHELL("virsh", "dumpxml", VT_DOMAIN_HERE(c->domain), "--inactive",
+				"--security-info", VT_PIPE, "install", "-m", "600", "/dev/stdin",
 				VT_WORD("%s/%s.xml", job->data, c->domain)));
 	else if (job->good && doubt.code != 0)
 		printf("  note: the VM cannot be started yet: %s; before you run this, check that "

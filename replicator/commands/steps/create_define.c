@@ -7,6 +7,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "base/os/domain_files.h"
 #include "base/os/spawn.h"
 #include "base/text/question.h"
 
@@ -25,8 +26,8 @@ static bool agrees(const struct vt_unitconf *c)
 static int save(const struct create_job *job, const char *path)
 {
 	char temp[DIR_PATH_MAX + sizeof job->conf.domain + 16];
-	const char *argv[] =
-	    {VIRSH, "-q", "dumpxml", "--inactive", "--security-info", "--", job->conf.domain, NULL};
+	const char *const *argv = ARGV(VIRSH, "-q", "dumpxml", "--inactive", "--security-info",
+				       "--domain", VT_DOMAIN_HERE(job->conf.domain));
 	snprintf(temp, sizeof temp, "%s.new", path);
 	unlink(temp);
 	int fd = open(temp, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600);

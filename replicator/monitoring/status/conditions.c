@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "base/text/advice.h"
+#include "base/text/domain.h"
 #include "monitoring/status/missing.h"
 
 static struct status_condition *add(struct status_conditions *all, const char *name,
@@ -18,7 +19,7 @@ static struct status_condition *add(struct status_conditions *all, const char *n
 }
 
 static void describe(struct status_condition *c, enum vt_condition which, const char *detail,
-		     const char *domain)
+		     const char *domain, const char *uuid)
 {
 	switch (which) {
 	case VT_NO_SPACE:
@@ -30,7 +31,7 @@ static void describe(struct status_condition *c, enum vt_condition which, const 
 	case VT_CRASHED:
 		vt_message(c->text, sizeof c->text,
 			   "domain %s is %s; to give that up, run `%s` on %s", domain, detail,
-			   VT_SHELL("virsh", "destroy", domain), c->host);
+			   VT_SHELL("virsh", "destroy", vt_domain(uuid, domain)), c->host);
 		break;
 	case VT_UNSAVED:
 		vt_message(c->text, sizeof c->text,
@@ -42,7 +43,7 @@ static void describe(struct status_condition *c, enum vt_condition which, const 
 	case VT_ASLEEP:
 		vt_message(c->text, sizeof c->text, "domain %s is %s", domain, detail);
 		VT_SHELL_TO(c->command, sizeof c->command, "virsh",
-			    which == VT_ASLEEP ? "dompmwakeup" : "resume", domain);
+			    which == VT_ASLEEP ? "dompmwakeup" : "resume", vt_domain(uuid, domain));
 		break;
 	case VT_UNWATCHED:
 		vt_message(c->text, sizeof c->text,
@@ -85,7 +86,7 @@ static bool add_degraded(struct status_conditions *all, const struct status_unit
 			continue;
 		struct status_condition *c = add(all, vt_condition_names[i], "", "");
 		c->host = h->name;
-		describe(c, i, h->conditions.detail[i], unit->domain);
+		describe(c, i, h->conditions.detail[i], unit->domain, h->vm_uuid);
 		if (i == VT_NO_SPACE)
 			offer_restart(c, unit, h);
 		if (h->gone)

@@ -37,6 +37,7 @@ NUMBER(uptodate, "uptodate") /* 1 or 0 */
 NUMBER(lease_ms, "lease_ms")
 NUMBER(stop_s, "stop_s")     /* that the guest has left, while a stop is under way */
 NUMBER(vm_runs, "vm-runs")   /* 1 or 0: the VM's QEMU, whoever has started it */
+TEXT(vm_uuid, "vm-uuid")     /* of the domain that runs */
 NUMBER(vm_since, "vm-since") /* when that was started; 0: it does not run */
 /* 1 or 0: the worker has paused the guest. Older workers do not report it. */
 NUMBER(paused, "paused")

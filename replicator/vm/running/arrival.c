@@ -17,6 +17,7 @@
 #include <stdlib.h>
 #include <sys/stat.h>
 
+#include "base/text/domain.h"
 #include "base/text/shell.h"
 #include "base/text/xml.h"
 #include "vm/running/features.h"
@@ -46,6 +47,7 @@ static void add_disk(xmlNode *needs, virConnectPtr conn, const struct def_vm *de
 		return;
 	xmlNode *n = vt_xml_set(add(needs, "disk"), "path", path);
 	vt_xml_set(n, "domain", def->name);
+	vt_xml_set(n, "uuid", def->uuid);
 	vt_xml_set(n, "target", disk->target);
 	if (!disk->drive)
 		return;
@@ -149,8 +151,9 @@ static int check_disk(const xmlNode *disk, const char *host, struct vt_fail *fai
 		       "its drive %s holds %s, which %s %s; copy it there, or run `%s` on the VM's "
 		       "host",
 		       target, path, there ? "is another file on" : "is not on", host,
-		       VT_SHELL("virsh", "change-media", vt_xml_attr(disk, "domain"), target,
-				"--eject"));
+		       VT_SHELL("virsh", "change-media",
+				vt_domain(vt_xml_attr(disk, "uuid"), vt_xml_attr(disk, "domain")),
+				target, "--eject"));
 }
 
 static bool lacks_network(virConnectPtr conn, const char *name)

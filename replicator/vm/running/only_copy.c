@@ -11,6 +11,7 @@
 #include "base/os/dir.h"
 #include "base/os/spawn.h"
 #include "base/text/advice.h"
+#include "base/text/domain.h"
 #include "vm/files/file.h"
 #include "vm/running/qemu_proc.h"
 #include "vm/disks/spare.h"
@@ -66,7 +67,7 @@ static bool is_gone(pid_t qemu, const struct vt_layer *l)
 	return !is_open(qemu, l, deleted) && !(l->depth > 0 && is_copy(deleted, l->now));
 }
 
-static void advise(const char *domain, struct vt_disks where, const struct vt_layer *l,
+static void advise(const struct def_vm *live, struct vt_disks where, const struct vt_layer *l,
 		   struct vm_only_copy *out)
 {
 	char spare[VT_PATH_MAX];
@@ -79,15 +80,16 @@ static void advise(const char *domain, struct vt_disks where, const struct vt_la
 	vt_message(out->text, sizeof out->text,
 		   "disk %s of domain %s: %.400s was %s; QEMU may have the only copy, so do not "
 		   "stop the VM before the disk is copied",
-		   l->target, domain, l->path,
+		   l->target, live->name, l->path,
 		   l->error ? "deleted or renamed" : "replaced by another file");
 	if (l->depth > 0)
-		VT_SHELL_TO(out->command, sizeof out->command, "virsh", "blockpull", domain,
-			    l->target, "--wait");
+		VT_SHELL_TO(out->command, sizeof out->command, "virsh", "blockpull",
+			    vt_domain(live->uuid, live->name), l->target, "--wait");
 	else
-		VT_SHELL_TO(out->command, sizeof out->command, "virsh", "blockcopy", domain,
-			    l->target, "--dest", spare, "--format", format[0] ? format : "raw",
-			    "--transient-job", "--wait", "--pivot");
+		VT_SHELL_TO(out->command, sizeof out->command, "virsh", "blockcopy",
+			    vt_domain(live->uuid, live->name), l->target, "--dest", spare,
+			    "--format", format[0] ? format : "raw", "--transient-job", "--wait",
+			    "--pivot");
 }
 
 /* A start takes the spare copy of a missing one, but that has no change since the deletion. */
@@ -114,7 +116,7 @@ bool vm_only_copy_of(const struct def_vm *live, struct vt_disks where, pid_t qem
 	*out = (struct vm_only_copy){.text = ""};
 	for (const struct vt_layer *l; (l = vt_layers_next(&walk));)
 		if (is_gone(qemu, l)) {
-			advise(live->name, where, l, out);
+			advise(live, where, l, out);
 			return true;
 		}
 	return live->nvram.file[0] && nvram_is_gone(live, where, qemu, out);
@@ -201,7 +203,7 @@ bool vm_overlay_is_given_up(virConnectPtr conn, const struct vt_unitconf *unit,
 				    unit->name, l->target);
 		else
 			VT_SHELL_TO(out->command, sizeof out->command, "virsh", "edit",
-				    unit->domain);
+				    vt_domain(live.uuid, unit->domain));
 		return true;
 	}
 	return false;

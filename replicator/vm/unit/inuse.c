@@ -78,7 +78,8 @@ static int report_user(const struct scan *l, int dir, const char *pid, const cha
 		return 0;
 	return vt_fail(l->fail, -EBUSY,
 		       "%s is in use: process %s (%s) has %s%s; end it first; if it is a VM, "
-		       "`virsh list` shows its name, and `virsh shutdown NAME` stops it",
+		       "`virsh list --uuid --name` shows its UUID, and `virsh shutdown UUID` stops "
+		       "it",
 		       l->dir, pid, program, how, target);
 }
 

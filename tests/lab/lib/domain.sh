@@ -3,6 +3,7 @@
 # vm1 as libvirt knows it: its disks, snapshots and persistent definition, and what the unit has saved of them.
 
 virsh_on() { on "$1" timeout 60 virsh -q "${@:2}"; } # HOST WORDS...
+uuid_on() { virsh_on "$1" domuuid "${2:-vm1}"; } # HOST [VM]
 disk_of() { quiet_on "$1" timeout 20 virsh -q domblklist vm1 | awk -v disk="${2:-vda}" '$1 == disk { print $2 }'; } # HOST [DISK]
 disk_is() { [ "$(disk_of "$1")" = "$2" ] || { echo "it is $(disk_of "$1")"; return 1; }; } # HOST PATH
 snapshots_on() { quiet_on "$1" timeout 20 virsh -q snapshot-list vm1 --name --topological | xargs; }

@@ -12,6 +12,7 @@
 #include "base/text/xml.h"
 #include "vm/disks/overlays.h"
 #include "vm/disks/volume.h"
+#include "vm/running/domain.h"
 
 struct gathering {
 	struct adopt *a;
@@ -219,7 +220,8 @@ static int add_source(struct gathering *p, const struct adopt_source *s)
 		return vt_fail(p->fail, -ELOOP,
 			       "%s: %s is a symbolic link; enter the path of the file itself with "
 			       "%s: %s",
-			       s->what, s->path, VT_SHELL("virsh", "edit", domain), real);
+			       s->what, s->path, VT_SHELL("virsh", "edit", VM_DOMAIN(p->a->vm.dom)),
+			       real);
 	if (adopt_files_find(&p->a->files, real))
 		return 0;
 	return add_outside(p, s->what, s->path, false);
@@ -267,7 +269,7 @@ static int note_base(struct gathering *p, const struct vt_layer *l, struct adopt
 			       "%s is encrypted, so it cannot be told the new name of its base %s; "
 			       "make it independent while the VM runs: %s",
 			       above->from, l->name,
-			       VT_SHELL("virsh", "blockpull", p->a->job.conf.domain, above->from,
+			       VT_SHELL("virsh", "blockpull", VM_DOMAIN(p->a->vm.dom), above->from,
 					"--wait"));
 	above->below = 1 + (unsigned)(base - p->a->files.file);
 	const char *format = l->format;
@@ -288,7 +290,7 @@ static int check_layer(const struct gathering *p, const struct vt_layer *l)
 			       "convert both into one: %s, then enter FILE with %s",
 			       l->target, above,
 			       VT_SHELL("qemu-img", "convert", "-O", "qcow2", above, "FILE"),
-			       VT_SHELL("virsh", "edit", p->a->job.conf.domain));
+			       VT_SHELL("virsh", "edit", VM_DOMAIN(p->a->vm.dom)));
 	if (!l->path[0] || l->error != 0)
 		return vt_fail(p->fail, l->error ? -l->error : -ENOTSUP,
 			       "disk %s: cannot read %s: %s", l->target, l->name,

@@ -13,6 +13,7 @@
 #include "base/text/shell.h"
 #include "vm/disks/overlays.h"
 #include "vm/files/tpm.h"
+#include "vm/running/domain.h"
 
 #define IMAGES_DIR "/var/lib/libvirt/images"
 
@@ -82,7 +83,6 @@ int adopt_plan_paths(struct adopt *a)
 /* libvirt refuses to redefine a snapshot of a domain that is off and has a checkpoint. */
 static int check_checkpoints(const struct adopt *a, struct vt_fail *fail)
 {
-	const char *domain = a->job.conf.domain;
 	if (!adopt_files_any_outside(&a->files, a->job.conf.directory) ||
 	    virDomainSnapshotNum(a->vm.dom, 0) <= 0 ||
 	    virDomainListAllCheckpoints(a->vm.dom, NULL, 0) <= 0)
@@ -91,8 +91,8 @@ static int check_checkpoints(const struct adopt *a, struct vt_fail *fail)
 		       "the VM has snapshots, and libvirt does not accept new paths in them while "
 		       "it has backup checkpoints too; list these with %s, and delete each while "
 		       "the VM runs: %s. The next backup is then a full one",
-		       VT_SHELL("virsh", "checkpoint-list", domain),
-		       VT_SHELL("virsh", "checkpoint-delete", domain, "CHECKPOINT"));
+		       VT_SHELL("virsh", "checkpoint-list", VM_DOMAIN(a->vm.dom)),
+		       VT_SHELL("virsh", "checkpoint-delete", VM_DOMAIN(a->vm.dom), "CHECKPOINT"));
 }
 
 static int check_space(const struct adopt *a, struct vt_fail *fail)

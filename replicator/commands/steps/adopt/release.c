@@ -6,6 +6,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "base/os/domain_files.h"
 #include "base/os/read_file.h"
 #include "base/paths.h"
 #include "commands/steps/adopt/adopt.h"
@@ -173,7 +174,8 @@ static void print_done(const struct destroy_job *j, const struct release *r)
 		       "it. Then delete the mark of that job: %s\n",
 		       VT_SHELL("rm", VT_WORD("%s/" VM_RESTORING, c->directory)));
 	printf("  start it: %s; with the host, each time: %s\n",
-	       VT_SHELL("virsh", "start", c->domain), VT_SHELL("virsh", "autostart", c->domain));
+	       VT_SHELL("virsh", "start", VT_DOMAIN_HERE(c->domain)),
+	       VT_SHELL("virsh", "autostart", VT_DOMAIN_HERE(c->domain)));
 	printf("  the other host still has its copy, which is outdated from now on; to remove the "
 	       "unit there: vmtwin destroy %s --keep-data --force\n",
 	       c->name);

@@ -6,6 +6,7 @@
 
 #include "commands/steps/adopt/adopt.h"
 #include "base/text/shell.h"
+#include "vm/running/domain.h"
 
 typedef int (*snapshot_step)(virDomainSnapshotPtr snapshot, const char *xml, const void *ctx,
 			     struct vt_fail *fail);
@@ -68,7 +69,7 @@ static int rewrite(virDomainSnapshotPtr snapshot, const char *xml, const void *c
 			       "libvirt does not accept the new paths in the snapshot %s: %s; to "
 			       "do without that snapshot: %s",
 			       name, virGetLastErrorMessage(),
-			       VT_SHELL("virsh", "snapshot-delete", virDomainGetName(dom), name,
+			       VT_SHELL("virsh", "snapshot-delete", VM_DOMAIN(dom), name,
 					"--metadata"));
 	virDomainSnapshotFree(made);
 	return 0;

@@ -11,6 +11,7 @@
 #include "base/text/shell.h"
 #include "vm/disks/volume.h"
 #include "vm/running/connect.h"
+#include "vm/running/domain.h"
 #include "base/text/xml.h"
 #include "commands/steps/adopt/adopt.h"
 
@@ -23,13 +24,12 @@ static int libvirt_fail(struct vt_fail *fail, const char *doing)
 
 int adopt_vm_check_off(const struct adopted_vm *vm, struct vt_fail *fail)
 {
-	const char *name = virDomainGetName(vm->dom);
 	int active = virDomainIsActive(vm->dom);
 	if (active < 0)
 		return libvirt_fail(fail, "libvirt does not report whether the VM is running");
 	if (active)
 		return vt_fail(fail, -EBUSY, "the VM is running; shut it down first: %s",
-			       VT_SHELL("virsh", "shutdown", name));
+			       VT_SHELL("virsh", "shutdown", VM_DOMAIN(vm->dom)));
 	return 0;
 }
 
@@ -63,7 +63,7 @@ int adopt_vm_open(struct adopted_vm *vm, const char *uri, const char *domain, st
 			       "the VM's memory is saved (managedsave), and saved memory can't be "
 			       "moved; start the VM and shut it down, or delete the saved memory: "
 			       "%s",
-			       VT_SHELL("virsh", "managedsave-remove", domain));
+			       VT_SHELL("virsh", "managedsave-remove", VM_DOMAIN(vm->dom)));
 	vm->xml =
 	    virDomainGetXMLDesc(vm->dom, vm->only_planned ? VIR_DOMAIN_XML_INACTIVE : INACTIVE);
 	if (!vm->xml || virDomainGetAutostart(vm->dom, &vm->autostart) != 0)
@@ -159,7 +159,7 @@ static void inspect_layer(struct other *o, const struct vt_layer *l)
 				"off, give it its own copy: %s, then enter FILE with %s",
 				f->from, name, l->target,
 				VT_SHELL("qemu-img", "convert", "-O", "qcow2", o->top, "FILE"),
-				VT_SHELL("virsh", "edit", name));
+				VT_SHELL("virsh", "edit", VM_DOMAIN(o->dom)));
 	else if (l->pool[0] && virConnectNumOfStoragePools(virDomainGetConnect(o->dom)) < 0)
 		o->rc = vt_fail(o->fail, -EIO,
 				"it is unknown which images the VM '%s' uses, because libvirt does "
@@ -179,7 +179,7 @@ static void inspect_xml(struct other *o, unsigned flags)
 		o->rc = vt_fail(o->fail, -EIO,
 				"it is unknown which images the VM '%s' uses, because its "
 				"definition can't be read; to see why: %s",
-				name, VT_SHELL("virsh", "dumpxml", name));
+				name, VT_SHELL("virsh", "dumpxml", VM_DOMAIN(o->dom)));
 }
 
 /* Checks both the persistent definition of a domain and, if it runs, the live one. */

@@ -6,6 +6,7 @@
 #include <sys/stat.h>
 
 #include "base/text/advice.h"
+#include "base/text/domain.h"
 #include "vm/definition/cache.h"
 #include "vm/disks/disks.h"
 #include "vm/disks/volume.h"
@@ -53,7 +54,7 @@ static bool is_shared_here_only(const struct vt_layer *l)
 
 struct taker {
 	virConnectPtr conn;
-	const char *name;
+	const char *name, *uuid;
 	struct adopt_sources *out;
 	struct vt_fail *fail;
 };
@@ -77,7 +78,8 @@ static int take_disk(const struct taker *t, const struct vt_layer *l)
 			       "disk %s is <shareable/>, but the file %.200s is on this host "
 			       "alone; to have it mirrored, remove <shareable/> with %s. If other "
 			       "VMs need it too, put it on storage that both hosts reach",
-			       l->target, l->path, VT_SHELL("virsh", "edit", t->name));
+			       l->target, l->path,
+			       VT_SHELL("virsh", "edit", vt_domain(t->uuid, t->name)));
 	if (!l->disk->own || (!l->path[0] && l->place == VT_SHARED))
 		return 0;
 	if (l->disk->lun)
@@ -85,7 +87,8 @@ static int take_disk(const struct taker *t, const struct vt_layer *l)
 			       "disk %s passes SCSI commands on to %.200s, which a file cannot do; "
 			       "with %s, set device='disk' to have it copied, or add <shareable/> "
 			       "if both hosts reach that device",
-			       l->target, l->name, VT_SHELL("virsh", "edit", t->name));
+			       l->target, l->name,
+			       VT_SHELL("virsh", "edit", vt_domain(t->uuid, t->name)));
 	if (!l->path[0] && l->pool[0])
 		return vt_fail(t->fail, -ENOENT,
 			       "disk %s: libvirt does not say where the volume %.200s is; to see "
@@ -96,7 +99,8 @@ static int take_disk(const struct taker *t, const struct vt_layer *l)
 			       "disk %s has the type '%s' and is on this host alone, but only "
 			       "files and block devices can be mirrored; give it a file with %s "
 			       "(type='file', <source file=...>)",
-			       l->target, l->disk->image.type, VT_SHELL("virsh", "edit", t->name));
+			       l->target, l->disk->image.type,
+			       VT_SHELL("virsh", "edit", vt_domain(t->uuid, t->name)));
 	return take_source(t, l);
 }
 
@@ -108,7 +112,7 @@ static int take_nvram(const struct def_vm *def, const char *name, struct adopt_s
 		return vt_fail(fail, -ENOTSUP,
 			       "the VM's <nvram> has the type '%s', but only files are mirrored; "
 			       "change it with %s",
-			       type, VT_SHELL("virsh", "edit", name));
+			       type, VT_SHELL("virsh", "edit", vt_domain(def->uuid, name)));
 	if (path[0])
 		return add_source(out, ADOPT_NVRAM, path, fail);
 	return 0;
@@ -117,8 +121,8 @@ static int take_nvram(const struct def_vm *def, const char *name, struct adopt_s
 int adopt_xml_sources(virConnectPtr conn, const char *xml, const char *name,
 		      struct adopt_sources *out, struct vt_fail *fail)
 {
-	struct taker t = {.conn = conn, .name = name, .out = out, .fail = fail};
 	DEF_AUTO struct def_vm def = def_read(xml);
+	struct taker t = {.conn = conn, .name = name, .uuid = def.uuid, .out = out, .fail = fail};
 	int rc = 0;
 	out->count = 0;
 	if (!def.valid)

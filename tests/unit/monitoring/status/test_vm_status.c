@@ -79,6 +79,9 @@ static void the_worst_condition_is_first(void **state)
 	assert_int_equal(unit->vm.state, VT_VM_PAUSED);
 	assert_true(
 	    is_shown("paused by a user; run `virsh resume 'my vm'` on host2; also: disk vdc"));
+	see("vm-paused=paused by a user;vm-uuid=0c0f63f0-7f0e-4d4e-8a52-6a3d3d0f1a11;");
+	assert_true(is_shown("domain my vm is paused by a user; run `virsh resume "
+			     "0c0f63f0-7f0e-4d4e-8a52-6a3d3d0f1a11` on host2"));
 	see("vm-no-space=/srv/vm1;ready=no;ready-cause=data;ready-text=astray;");
 	assert_int_equal(unit->vm.state, VT_VM_PAUSED);
 	assert_true(is_shown("free some space for /srv/vm1  not ready: astray"));

@@ -45,7 +45,9 @@ static char *needs_of(const char *devices)
 {
 	char status[1024];
 	snprintf(status, sizeof status,
-		 "<domstatus><domain type='kvm'><name>my vm</name><devices>%s</devices></domain>"
+		 "<domstatus><domain type='kvm'><name>my "
+		 "vm</name><uuid>0c0f63f0-7f0e-4d4e-8a52-6a3d3d0f1a11</uuid><devices>%s</devices></"
+		 "domain>"
 		 "</domstatus>",
 		 devices);
 	char *needs = vm_arrival_needs(NULL, status, "/units/vm1");
@@ -72,7 +74,8 @@ static void media_and_links_must_be_there(void **state)
 	assert_string_equal(obstacle(needs_of(DISK("cdrom", "file='/no/a&amp;b.iso'"))),
 			    "its drive sda holds /no/a&b.iso, which is not on host2; copy it "
 			    "there, or run `virsh "
-			    "change-media 'my vm' sda --eject` on the VM's host");
+			    "change-media 0c0f63f0-7f0e-4d4e-8a52-6a3d3d0f1a11 sda --eject` on the "
+			    "VM's host");
 	assert_string_equal(obstacle(needs_of(DISK("disk", "file='/units/vm10/a'"))),
 			    "its disk sda is /units/vm10/a, which host2 lacks; provide it there");
 	assert_string_equal(obstacle(needs_of(

@@ -8,10 +8,11 @@
 
 #include "vm/running/only_copy.h"
 
-#define PULL "virsh blockpull vm1 vda --wait"
+#define UUID "0c0f63f0-7f0e-4d4e-8a52-6a3d3d0f1a11"
+#define PULL "virsh blockpull " UUID " vda --wait"
 
 static const char xml[] =
-    "<domain id='1'><name>vm1</name><os><nvram>@/vm/vars</nvram></os><devices>"
+    "<domain id='1'><name>vm1</name><uuid>" UUID "</uuid><os><nvram>@/vm/vars</nvram></os><devices>"
     "<disk type='file' device='cdrom'><source file='@/gone.iso'/><target dev='sda'/></disk>"
     "<disk type='file'><driver type='qcow2'/><source file='@/vm/top'/><target dev='vda'/></disk>"
     "</devices></domain>";
@@ -58,7 +59,7 @@ static void each_layer_counts(void **state)
 	after("rm middle", PULL);
 	after("mv other base", PULL);
 	after("mv base old; mv other base", PULL);
-	after("rm top base", "blockcopy vm1 vda --dest @/vm/top --format qcow2");
+	after("rm top base", "blockcopy " UUID " vda --dest @/vm/top --format qcow2");
 	after("cp top copy; mv copy top", "--dest @/vm/top-2 ");
 }
 

@@ -78,6 +78,8 @@ static void good_system(struct host_system *s)
 void good_domain(struct host_domain *d)
 {
 	*d = (struct host_domain){.source = HOST_S_LIBVIRT,
+				  .uuid = VM_UUID,
+				  .libvirt_uuid = VM_UUID,
 				  .autostart = TRISTATE_NO,
 				  .machine = "pc-q35-7.2",
 				  .cpu_mode = "host-model",

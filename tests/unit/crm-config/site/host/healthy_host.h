@@ -8,6 +8,8 @@
 
 #include "crm-config/site/host/parts.h"
 
+#define VM_UUID "0c0f63f0-7f0e-4d4e-8a52-6a3d3d0f1a11"
+
 extern struct config_corosync corosync;
 extern struct vt_hostconf hostconf;
 extern struct vt_unitconf unit[2];

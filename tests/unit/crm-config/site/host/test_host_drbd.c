@@ -360,7 +360,8 @@ static void test_domain(void **state)
 	text(dom->disk[0].cache, "writeback");
 	only(FINDING_ERROR,
 	     "cache='writeback': data that is only in this host's memory is missing on the other "
-	     "host; set cache='none' (`virsh edit vm1`, and in /etc/vmtwin/domains/vm1.xml)");
+	     "host; set cache='none' (`virsh edit " VM_UUID
+	     "`, and in /etc/vmtwin/domains/vm1.xml)");
 	drbd_disk(&dom->disk[0]);
 	text(dom->disk[0].format, "qcow2");
 	only(FINDING_ERROR, "disk vda of domain vm1 is /dev/drbd7 with type='block qcow2'");

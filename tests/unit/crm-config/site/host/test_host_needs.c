@@ -304,7 +304,8 @@ static void test_not_mirrored(void **state)
 	     "NVRAM of domain vm1: /srv/vars is not in " DIRECTORY " and not mirrored"},
 	    {DEF_KERNEL, "/boot/k", "kernel of domain vm1: /boot/k is not in"},
 	    {DEF_INITRD, "/boot/i",
-	     "enter the new path in <initrd> (`virsh edit vm1` on the host that has the VM)"},
+	     "enter the new path in <initrd> (`virsh edit " VM_UUID
+	     "` on the host that has the VM)"},
 	    {DEF_DTB, "/boot/d", "device tree of domain vm1"},
 	    {DEF_BACKING, "/srv/base",
 	     "backing file of disk vda of domain vm1 is not mirrored: /srv/base is not in"},
@@ -350,7 +351,7 @@ static void test_missing(void **state)
 	    {DEF_INITRD, "initrd of domain vm1"},
 	    {DEF_DTB, "device tree of domain vm1"},
 	    {DEF_BACKING, "copy it from the host"},
-	    {DEF_SHARED, "remove <filesystem> (`virsh edit vm1`"},
+	    {DEF_SHARED, "remove <filesystem> (`virsh edit " VM_UUID "`"},
 	    {DEF_DIRECTORY, "directory for a file"},
 	    {DEF_LINE, "plug it in"},
 	    {DEF_EMULATOR, "enter another one in <emulator>"},

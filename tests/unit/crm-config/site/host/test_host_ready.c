@@ -38,7 +38,8 @@ static void look(const char *devices, bool live)
 	char xml[4200];
 	struct vt_fail fail;
 	snprintf(xml, sizeof xml,
-		 "<domain><memory unit='G'>4</memory><devices>%s</devices></domain>",
+		 "<domain><uuid>" VM_UUID
+		 "</uuid><memory unit='G'>4</memory><devices>%s</devices></domain>",
 		 expand(devices));
 	if (!live)
 		assert_int_equal(host_domain_parse(d, xml, &fail), 0);
@@ -98,11 +99,12 @@ static void data_outside_and_what_brings_it_in(void **state)
 	expect(VT_READY_NO, VT_READY_DATA, "is not mirrored", "vmtwin import-disk vm1 vda");
 	define(DISK("@/vm1/on-out", ""), DISK("@/vm1/on-out", ""));
 	expect(VT_READY_NO, VT_READY_DATA, "backing file of disk vda",
-	       "virsh blockpull vm1 vda --wait");
+	       "virsh blockpull " VM_UUID " vda --wait");
 	define(DISK("@/vm1/split", ""), DISK("@/vm1/split", ""));
 	expect(VT_READY_NO, VT_READY_DATA,
 	       "data file of disk vda of domain vm1 is not mirrored: @/raw",
-	       "virsh blockcopy vm1 vda --dest @/vm1/split-2 --format qcow2 --transient-job --wait "
+	       "virsh blockcopy " VM_UUID
+	       " vda --dest @/vm1/split-2 --format qcow2 --transient-job --wait "
 	       "--pivot");
 }
 
@@ -114,7 +116,8 @@ static void the_running_vm_has_more_than_its_definition(void **state)
 	       "vmtwin import-disk vm1 vda");
 	define(DISK("@/vm1/gone", ""), DISK("@/vm1/gone", ""));
 	expect(VT_READY_NO, VT_READY_DATA, "do not stop the VM",
-	       "virsh blockcopy vm1 vda --dest @/vm1/gone --format qcow2 --transient-job --wait "
+	       "virsh blockcopy " VM_UUID
+	       " vda --dest @/vm1/gone --format qcow2 --transient-job --wait "
 	       "--pivot");
 	define(DISK("@/vm1/a", ""), NULL);
 	text(d->disk[0].cache, "unsafe");
@@ -139,7 +142,7 @@ static void the_cache_of_the_running_vm_counts(void **state)
 	static const char unsafe[] = CACHED("vda", "@/vm1/a", "unsafe", "");
 	(void)state;
 	define(unsafe, unsafe);
-	expect(VT_READY_NO, VT_READY_PLACE, "(`virsh edit vm1`), then restart", "");
+	expect(VT_READY_NO, VT_READY_PLACE, "(`virsh edit " VM_UUID "`), then restart", "");
 	assert_int_equal(found.errors, 1);
 	define(DISK("@/vm1/a", ""), unsafe);
 	expect(VT_READY_NO, VT_READY_PLACE, "still runs with cache='unsafe'", "vmtwin restart vm1");
@@ -286,6 +289,9 @@ static void a_shell_reads_names_back(void **state)
 	define("", NULL);
 	text(d->unfit, "no such machine");
 	expect(VT_READY_NO, VT_READY_HOST, "no such machine", "");
+	shell_reads("[edit][" VM_UUID "]");
+	text(d->uuid, "");
+	expect(VT_READY_NO, VT_READY_HOST, "no such machine", "");
 	shell_reads("[edit][" ODD "]");
 	define("", NULL);
 	host_need_add(d, DEF_NETWORK, "", ODD);
@@ -380,11 +386,28 @@ static void what_keeps_a_running_vm_from_starting_again(void **state)
 	assert_int_equal(start.state, VT_READY_NO);
 }
 
+#define OTHER_UUID "0c0f63f0-7f0e-4d4e-8a52-6a3d3d0f1a99"
+
+static void advice_addresses_the_domain_that_is_meant(void **state)
+{
+	(void)state;
+	define(DISK("@/vm1/a", ""), NULL);
+	text(d->namesake, "vm1");
+	text(d->namesake_uuid, OTHER_UUID);
+	expect(VT_READY_NO, VT_READY_HOST, "another VM of that name",
+	       "virsh domrename " OTHER_UUID " vm1-old");
+	define(DISK("@/vm1/a", ""), NULL);
+	text(d->libvirt_uuid, OTHER_UUID);
+	d->autostart = TRISTATE_YES;
+	expect_ready();
+	assert_non_null(strstr(found.list[0].text, "virsh autostart " OTHER_UUID " --disable"));
+}
+
 static void no_command_is_advised_that_fails(void **state)
 {
 	(void)state;
 	define("<interface type='bridge'><source bridge='VM Network'/></interface>", NULL);
-	expect(VT_READY_NO, VT_READY_HOST, "virsh edit vm1", "");
+	expect(VT_READY_NO, VT_READY_HOST, "virsh edit " VM_UUID, "");
 	d->unfinished = "restore";
 	expect(VT_READY_NO, VT_READY_DATA, "was interrupted", "vmtwin restore vm1");
 	d->being_restored = true;
@@ -396,6 +419,7 @@ int main(void)
 	static const struct CMUnitTest tests[] = {
 	    CASE(data_outside_and_what_brings_it_in),
 	    CASE(no_command_is_advised_that_fails),
+	    CASE(advice_addresses_the_domain_that_is_meant),
 	    CASE(what_keeps_a_running_vm_from_starting_again),
 	    CASE(the_other_host_recommends_nothing_for_data),
 	    CASE(what_is_only_read_has_to_be_there),
