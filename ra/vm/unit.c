@@ -10,6 +10,7 @@
 #include <unistd.h>
 
 #include "base/os/read_file.h"
+#include "base/os/replace.h"
 #include "base/text/nearest.h"
 #include "base/unit_paths.h"
 
@@ -118,23 +119,12 @@ bool vm_unit_recall(const char *unit, struct vm_unit *out)
 
 int vm_unit_keep(const char *unit, const struct vm_unit *u)
 {
-	char path[KEPT_PATH], temp[KEPT_PATH + 32];
+	char name[KEPT_PATH], text[sizeof u->domain + sizeof u->directory + sizeof u->fault + 1];
 	if (!vt_unit_name_ok(unit) || strpbrk(u->domain, "\n") || strpbrk(u->directory, "\n"))
 		return -EINVAL;
 	mkdir(VT_RUN_DIR, 0700);
-	snprintf(path, sizeof path, "%s/%s.vm", VT_RUN_DIR, unit);
-	snprintf(temp, sizeof temp, "%s.%d", path, (int)getpid());
-	int fd = open(temp, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC | O_NOFOLLOW, 0600);
-	if (fd < 0)
-		return -errno;
-	int rc = 0;
-	if (dprintf(fd, "%s\n%s\n%.*s\n", u->domain, u->directory, (int)strcspn(u->fault, "\n"),
-		    u->fault) < 0)
-		rc = -errno;
-	close(fd);
-	if (rc == 0 && rename(temp, path) < 0)
-		rc = -errno;
-	if (rc != 0)
-		unlink(temp);
-	return rc;
+	snprintf(name, sizeof name, "%s.vm", unit);
+	snprintf(text, sizeof text, "%s\n%s\n%.*s\n", u->domain, u->directory,
+		 (int)strcspn(u->fault, "\n"), u->fault);
+	return vt_put_file(VT_RUN_DIR, name, text, 0600);
 }

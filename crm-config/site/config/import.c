@@ -2,7 +2,6 @@
 /* vmtwin-config import: reads a SafeKit module's files, and writes the unit's. */
 #include <errno.h>
 #include <fcntl.h>
-#include <libgen.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -10,6 +9,7 @@
 #include <unistd.h>
 
 #include "base/os/read_file.h"
+#include "base/os/replace.h"
 #include "crm-config/site/config/cmd.h"
 #include "crm-config/plan/safekit/map.h"
 
@@ -72,49 +72,10 @@ static int write_all(int fd, const char *text)
 	return 0;
 }
 
-/*
- * Writes and syncs a temporary file beside path, and then links it to path. Unlike a rename, a link
- * never replaces an existing file.
- */
-static int write_beside(const char *path, char *temp, const char *text)
-{
-	int fd = mkostemp(temp, O_CLOEXEC);
-	if (fd < 0)
-		return -errno;
-	int rc = write_all(fd, text);
-	if (rc == 0 && (fchmod(fd, 0644) < 0 || fsync(fd) < 0))
-		rc = -errno;
-	if (close(fd) < 0 && rc == 0)
-		rc = -errno;
-	if (rc == 0 && link(temp, path) < 0)
-		rc = -errno;
-	unlink(temp);
-	return rc;
-}
-
-static int sync_dir(const char *dir)
-{
-	int fd = open(dir, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-	if (fd < 0)
-		return -errno;
-	int rc = 0;
-	if (fsync(fd) < 0)
-		rc = -errno;
-	close(fd);
-	return rc;
-}
-
 static int write_file(const char *path, const char *text, struct vt_fail *fail)
 {
-	char *copy = strdup(path), *temp = NULL;
-	const char *dir = copy ? dirname(copy) : NULL;
-	int rc = -ENOMEM;
-	if (dir && asprintf(&temp, "%s/.vmtwin-import-XXXXXX", dir) > 0)
-		rc = write_beside(path, temp, text);
-	if (rc == 0)
-		rc = sync_dir(dir);
-	free(temp);
-	free(copy);
+	const struct vt_new_file file = {text, strlen(text), .mode = 0644, .exclusive = true};
+	int rc = vt_write_file(path, file);
 	if (rc == -EEXIST)
 		return vt_fail(fail, rc, "%s exists already; nothing is written", path);
 	if (rc < 0)

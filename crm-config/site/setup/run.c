@@ -164,7 +164,7 @@ int setup_write(struct setup *s, const char *path, const char *text, mode_t mode
 	if (!setup_exists(dir))
 		rc = dir_make(dir, 0700);
 	if (rc == 0)
-		rc = vt_put_file(dir, strrchr(path, '/') + 1, text, mode);
+		rc = vt_write_file(path, (struct vt_new_file){text, strlen(text), .mode = mode});
 	if (rc < 0)
 		return setup_fail(s, "cannot write %s: %s", path, strerror(-rc));
 	return 0;

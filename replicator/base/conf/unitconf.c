@@ -14,6 +14,7 @@
 #include "base/os/dir.h"
 #include "base/os/read_file.h"
 #include "base/conf/key.h"
+#include "base/os/replace.h"
 #include "base/text/nearest.h"
 #include "base/text/place.h"
 #include "base/unit_paths.h"
@@ -451,21 +452,12 @@ int vt_unitconf_load(struct vt_unitconf *conf, const char *dir, const char *name
 	return rc;
 }
 
-static int write_text(int fd, const char *text)
+/* Sets *text to the content of the unit's file. The caller frees it, also after an error. */
+static int format_conf(const struct vt_unitconf *conf, char **text)
 {
-	if (dprintf(fd, "%s", text) < 0)
-		return errno ? -errno : -EIO;
-	if (fsync(fd) < 0)
-		return -errno;
-	return 0;
-}
-
-static int write_conf(int fd, const struct vt_unitconf *conf)
-{
-	char *text = NULL;
 	size_t size;
 	int rc = 0;
-	FILE *out = open_memstream(&text, &size);
+	FILE *out = open_memstream(text, &size);
 	if (!out)
 		return -ENOMEM;
 	fprintf(out, "# vmtwin unit %s, the same on both hosts; the keys: vmtwin-unit(5)\n",
@@ -474,41 +466,29 @@ static int write_conf(int fd, const struct vt_unitconf *conf)
 		if (has_field(&keys[row]) && !(conf->fast && vt_key_is_hastened(&keys[row], conf)))
 			rc = vt_key_write(&keys[row], conf, out);
 	bool failed = ferror(out);
-	if (fclose(out) != 0 || failed || !text)
+	if (fclose(out) != 0 || failed || !*text)
 		rc = -ENOMEM;
-	if (rc == 0)
-		rc = write_text(fd, text);
-	free(text);
 	return rc;
 }
 
 int vt_unitconf_save(const struct vt_unitconf *conf, const char *text, const char *dir,
 		     struct vt_fail *fail)
 {
-	char temp[VT_UNIT_NAME_MAX + 16], final[VT_UNIT_NAME_MAX + 8];
-	snprintf(temp, sizeof temp, ".%s.conf.new", conf->name);
+	char final[VT_UNIT_NAME_MAX + 8], *formatted = NULL;
 	snprintf(final, sizeof final, "%s.conf", conf->name);
 	int at = open(dir, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
 	if (at < 0)
 		return vt_fail(fail, -errno, "cannot open %s: %s", dir, strerror(errno));
-	unlinkat(at, temp, 0); /* of an earlier attempt that was killed */
-	int fd = openat(at, temp, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0644);
-	int rc;
-	if (fd < 0)
-		rc = -errno;
-	else if (text)
-		rc = write_text(fd, text);
-	else
-		rc = write_conf(fd, conf);
-	if (fd >= 0)
-		close(fd);
-	/* a link, not a rename: it never replaces another unit's file */
-	if (rc == 0 && linkat(at, temp, at, final, 0) < 0)
-		rc = -errno;
-	if (fd >= 0)
-		unlinkat(at, temp, 0);
-	if (rc == 0 && fsync(at) < 0)
-		rc = -errno;
+	int rc = 0;
+	if (!text) {
+		rc = format_conf(conf, &formatted);
+		text = formatted;
+	}
+	if (rc == 0)
+		rc = vt_write_file_at(at, final,
+				      (struct vt_new_file){text, strlen(text), .mode = 0644,
+							   .exclusive = true});
+	free(formatted);
 	close(at);
 	if (rc == -EEXIST)
 		return vt_fail(fail, rc, "unit '%s' exists already: %s/%s", conf->name, dir, final);

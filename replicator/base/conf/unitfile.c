@@ -6,10 +6,11 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/file.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "base/os/lock.h"
+#include "base/os/replace.h"
 #include "base/text/place.h"
 #include "base/text/text.h"
 #include "base/conf/plain.h"
@@ -209,25 +210,11 @@ bool vt_unitfile_differ(const char *a, const char *b, char key[VT_UNITFILE_KEY_M
 /* Replaces the file atomically and durably, and keeps its owner and mode. */
 static int replace(int dir, const char *name, const char *text, size_t len)
 {
-	char temp[VT_UNIT_NAME_MAX + 24];
 	struct stat st;
-	snprintf(temp, sizeof temp, ".%s.new", name);
 	if (fstatat(dir, name, &st, 0) < 0)
 		return -errno;
-	unlinkat(dir, temp, 0); /* of an earlier attempt that was killed */
-	int fd = openat(dir, temp, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
-	if (fd < 0)
-		return -errno;
-	int rc = 0;
-	errno = EIO; /* of a short write */
-	if (write(fd, text, len) != (ssize_t)len || fchown(fd, st.st_uid, st.st_gid) < 0 ||
-	    fchmod(fd, st.st_mode & 07777) < 0 || fsync(fd) < 0 ||
-	    renameat(dir, temp, dir, name) < 0 || fsync(dir) < 0)
-		rc = -errno;
-	close(fd);
-	if (rc < 0)
-		unlinkat(dir, temp, 0);
-	return rc;
+	const struct vt_new_file file = {text, len, .mode = st.st_mode & 07777, .owner = &st};
+	return vt_write_file_at(dir, name, file);
 }
 
 /* text has room for the file's content before and after the change. */
@@ -248,35 +235,13 @@ static int change(int dir, const char *unit, const char *path, const char *chang
 	return 1;
 }
 
-/*
- * Returns a descriptor of the directory, locked against others who change a file there, or a
- * negative errno.
- */
-static int lock(const char *dir, struct vt_fail *fail)
-{
-	int at = open(dir, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-	if (at < 0)
-		return vt_fail(fail, -errno, "cannot open %s: %s", dir, strerror(errno));
-	for (unsigned ms = 0; flock(at, LOCK_EX | LOCK_NB) < 0; ms += 50) {
-		if (ms >= LOCK_MS) {
-			close(at);
-			return vt_fail(fail, -EBUSY,
-				       "another command has been changing a file in %s for %d s; "
-				       "try again when it is done",
-				       dir, LOCK_MS / 1000);
-		}
-		usleep(50000);
-	}
-	return at;
-}
-
 int vt_unitfile_set(const char *dir, const char *unit, const char *changes, struct vt_fail *fail)
 {
 	char(*text)[VT_CONF_FILE_MAX] = calloc(2, sizeof *text);
 	const char *path = VT_UNIT_FILE(dir, unit);
 	if (!text)
 		return vt_fail(fail, -ENOMEM, "out of memory reading %s", path);
-	int at = lock(dir, fail);
+	int at = vt_lock_dir(dir, LOCK_MS, fail);
 	int rc = at;
 	if (at >= 0) {
 		rc = change(at, unit, path, changes, text, fail);

@@ -1,9 +1,30 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Replaces files atomically and durably: writes a temporary file, flushes it, and renames it. */
+/*
+ * Replaces files atomically and durably: writes a temporary file, flushes it, and renames it. If
+ * several processes replace one file at once, each succeeds, and the last one's content stays.
+ */
 #ifndef VMTWIN_BASE_OS_REPLACE_H
 #define VMTWIN_BASE_OS_REPLACE_H
 
-#include <sys/types.h>
+#include <stdbool.h>
+#include <stddef.h>
+#include <sys/stat.h>
+
+struct vt_new_file {
+	const void *bytes;
+	size_t len;
+	mode_t mode;		  /* the umask does not apply */
+	const struct stat *owner; /* it gets this file's user and group; NULL: the caller's */
+	bool exclusive;		  /* an existing file stays, and the result is -EEXIST */
+};
+
+/*
+ * Creates or replaces the file name in the open directory dir, atomically and durably. Returns 0,
+ * or a negative errno.
+ */
+int vt_write_file_at(int dir, const char *name, struct vt_new_file file);
+/* Does the same for a path. */
+int vt_write_file(const char *path, struct vt_new_file file);
 
 /*
  * Creates or replaces the file name in the open directory dir with these bytes, atomically and

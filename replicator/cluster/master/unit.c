@@ -18,6 +18,7 @@
 #include <unistd.h>
 
 #include "base/os/dir.h"
+#include "base/os/replace.h"
 #include "base/os/spawn.h"
 #include "base/paths.h"
 #include "cluster/master/attach.h"
@@ -75,20 +76,15 @@ static void read_run_file(const struct master_unit *unit, const char *suffix, ch
 /* A master started later must know the resource's name to go on publishing scores. */
 static void keep_rsc(const struct master_unit *unit)
 {
-	char path[RUN_PATH_MAX], temp[RUN_PATH_MAX];
+	char path[RUN_PATH_MAX];
 	run_path(unit, "rsc", path);
-	run_path(unit, "rsc-new", temp);
-	int fd = open(temp, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC | O_NOFOLLOW, 0600);
-	ssize_t n = -1;
-	if (fd >= 0) {
-		n = write(fd, unit->rsc, strlen(unit->rsc));
-		close(fd);
-	}
-	if (n != (ssize_t)strlen(unit->rsc) || rename(temp, path) != 0)
+	int rc =
+	    vt_write_file(path, (struct vt_new_file){unit->rsc, strlen(unit->rsc), .mode = 0600});
+	if (rc < 0)
 		vt_log(VT_WARN, unit->name,
 		       "%s can't be written (%s): after a restart of vmtwind scores stay as they "
 		       "are until the resource is started again",
-		       path, strerror(errno));
+		       path, strerror(-rc));
 }
 
 struct master_unit *master_unit_find(struct master *m, const char *name)

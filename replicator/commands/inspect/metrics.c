@@ -2,7 +2,6 @@
 /* vmtwin metrics: prints the state in Prometheus's text format. Each host reports its own part. */
 #include <errno.h>
 #include <json-c/json_pointer.h>
-#include <libgen.h>
 #include <math.h>
 #include <stdlib.h>
 #include <string.h>
@@ -300,19 +299,16 @@ static void put_all(FILE *out, const struct json_object *state)
 
 static enum exit_code write_file(const struct json_object *state, const char *path)
 {
-	char *text = NULL, *dir = strdup(path), *name = strdup(path);
+	char *text = NULL;
 	size_t len = 0;
 	FILE *out = open_memstream(&text, &len);
 	int rc = -ENOMEM;
 	if (out) {
 		put_all(out, state);
-		bool complete = fclose(out) == 0;
-		if (complete && dir && name)
-			rc = vt_publish_file(dirname(dir), basename(name), text);
+		if (fclose(out) == 0)
+			rc = vt_write_file(path, (struct vt_new_file){text, len, .mode = 0644});
 	}
 	free(text);
-	free(dir);
-	free(name);
 	if (rc != 0)
 		return vt_error(EX_FAILED, "cannot write %s: %s", path, strerror(-rc));
 	return EX_DONE;

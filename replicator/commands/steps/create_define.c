@@ -9,6 +9,7 @@
 
 #include "base/os/domain_files.h"
 #include "base/os/spawn.h"
+#include "base/os/temp_file.h"
 #include "base/text/question.h"
 
 #define VIRSH "/usr/bin/virsh"
@@ -25,28 +26,22 @@ static bool agrees(const struct vt_unitconf *c)
 /* Saves the definition atomically, and for root alone, because it may have console passwords. */
 static int save(const struct create_job *job, const char *path)
 {
-	char temp[DIR_PATH_MAX + sizeof job->conf.domain + 16];
 	const char *const *argv = ARGV(VIRSH, "-q", "dumpxml", "--inactive", "--security-info",
 				       "--domain", VT_DOMAIN_HERE(job->conf.domain));
-	snprintf(temp, sizeof temp, "%s.new", path);
-	unlink(temp);
-	int fd = open(temp, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
-	int rc;
-	if (fd < 0)
-		rc = -errno;
-	else
-		rc = vt_run_to(argv, VIRSH_MS, fd, VT_INHERIT);
-	if (rc == 0 && fsync(fd) < 0)
-		rc = -errno;
-	if (fd >= 0)
-		close(fd);
-	if (rc == 0 && rename(temp, path) < 0)
-		rc = -errno;
-	if (rc != 0) {
-		unlink(temp);
-		return rc;
+	struct vt_temp_file temp;
+	int dir = open(job->data, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+	if (dir < 0)
+		return -errno;
+	int rc = vt_temp_open(&temp, dir);
+	if (rc == 0) {
+		rc = vt_run_to(argv, VIRSH_MS, temp.fd, VT_INHERIT);
+		if (rc == 0 && (fsync(temp.fd) < 0 ||
+				renameat(dir, temp.name, AT_FDCWD, path) < 0 || fsync(dir) < 0))
+			rc = -errno;
+		vt_temp_close(&temp);
 	}
-	return dir_flush(job->data);
+	close(dir);
+	return rc;
 }
 
 bool create_offer_definition(const struct create_job *job, const char *path)

@@ -11,7 +11,9 @@
 #include <unistd.h>
 
 #include "base/conf/conffile.h"
+#include "base/os/lock.h"
 #include "base/os/read_file.h"
+#include "base/os/replace.h"
 #include "base/os/spawn.h"
 #include "base/text/shell.h"
 #include "vm/files/file.h"
@@ -19,6 +21,7 @@
 
 #define PROFILE "usr.lib.libvirt.virt-aa-helper"
 #define PARSER_LIMIT_MS 30000
+#define TURN_MS (2 * PARSER_LIMIT_MS)
 
 /* Writes a path for use in quotes, escaping the only characters that have a meaning there. */
 static void put_path(FILE *out, const char *path)
@@ -56,36 +59,16 @@ static void put_rules(FILE *out, const char *old, const char *unit, const char *
 /* Replaces the file atomically, because the profile cannot be loaded with half a line in it. */
 static int replace(const char *path, const char *text)
 {
-	char temp[DIR_PATH_MAX + 8];
-	snprintf(temp, sizeof temp, "%s.new", path);
-	unlink(temp); /* of an earlier attempt that was killed */
-	int fd = open(temp, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0644);
-	if (fd < 0)
-		return -errno;
-	ssize_t n = write(fd, text, strlen(text));
-	int rc = 0;
-	if (n < 0)
-		rc = -errno;
-	else if ((size_t)n < strlen(text))
-		rc = -ENOSPC;
-	if (rc == 0 && (fchmod(fd, 0644) < 0 || fsync(fd) < 0))
-		rc = -errno;
-	close(fd);
-	if (rc == 0 && rename(temp, path) < 0)
-		rc = -errno;
-	if (rc < 0)
-		unlink(temp);
-	return rc;
+	return vt_write_file(path, (struct vt_new_file){text, strlen(text), .mode = 0644});
 }
 
-int apparmor_write(const char *dir, const char *unit, const char *directory, struct vt_fail *fail)
+/* Returns 1 if the rules have changed, 0 if they were right already, or a negative errno. */
+static int write_rule(const char *dir, const char *unit, const char *directory,
+		      struct vt_fail *fail)
 {
 	static char old[VT_CONF_FILE_MAX];
 	char path[DIR_PATH_MAX], *text = NULL;
 	size_t size;
-	snprintf(path, sizeof path, "%s/" PROFILE, dir);
-	if (access(path, F_OK) < 0)
-		return 0;
 	snprintf(path, sizeof path, "%s/local", dir);
 	int rc = dir_make(path, 0755);
 	if (rc < 0)
@@ -122,20 +105,44 @@ static bool kernel_confines(void)
 	return yes;
 }
 
-int apparmor_allow(const char *unit, const char *directory, struct vt_fail *fail)
+static int reload(struct vt_fail *fail)
 {
 	static const char profile[] = APPARMOR_DIR "/" PROFILE;
 	const char *const parser[] = {"/sbin/apparmor_parser", "--replace", "--skip-read-cache",
 				      "--write-cache",	       profile,	    NULL};
-	int rc = apparmor_write(APPARMOR_DIR, unit, directory, fail);
-	if (rc <= 0 || !kernel_confines())
-		return rc;
 	int code = vt_run(parser, PARSER_LIMIT_MS, NULL, 0);
 	if (code != 0)
 		return vt_fail(fail, code < 0 ? code : -EINVAL,
 			       "AppArmor refuses the rules in " APPARMOR_DIR "/local/" PROFILE
 			       "; correct that file, then run `systemctl reload apparmor`");
-	return rc;
+	return 0;
+}
+
+/* All units share one file, so their commands take turns, also in loading it. */
+static int change(const char *dir, const char *unit, const char *directory, bool loads,
+		  struct vt_fail *fail)
+{
+	if (access(VT_WORD("%s/" PROFILE, dir), F_OK) < 0)
+		return 0;
+	int turn = vt_lock_dir(dir, TURN_MS, fail);
+	if (turn < 0)
+		return turn;
+	int changed = write_rule(dir, unit, directory, fail);
+	int rc = 0;
+	if (changed > 0 && loads)
+		rc = reload(fail);
+	close(turn);
+	return rc < 0 ? rc : changed;
+}
+
+int apparmor_write(const char *dir, const char *unit, const char *directory, struct vt_fail *fail)
+{
+	return change(dir, unit, directory, false, fail);
+}
+
+int apparmor_allow(const char *unit, const char *directory, struct vt_fail *fail)
+{
+	return change(APPARMOR_DIR, unit, directory, kernel_confines(), fail);
 }
 
 int apparmor_drop_denial(const char *dir, const char *uuid, const char *image, struct vt_fail *fail)

@@ -21,7 +21,7 @@
  */
 int apparmor_write(const char *dir, const char *unit, const char *directory, struct vt_fail *fail);
 /*
- * Calls apparmor_write for APPARMOR_DIR, and reloads a changed profile if the kernel has AppArmor.
+ * Does the same for APPARMOR_DIR, and reloads a changed profile if the kernel has AppArmor.
  * Returns 1 if the rules have changed, 0 if not, or a negative errno with the reason in fail.
  */
 int apparmor_allow(const char *unit, const char *directory, struct vt_fail *fail);

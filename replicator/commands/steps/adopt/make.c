@@ -20,16 +20,7 @@
 /* Writes a file atomically and durably. Only root can read it. */
 static int write_file(const char *path, const char *text, struct vt_fail *fail)
 {
-	char parent[DIR_PATH_MAX];
-	dir_parent(parent, path);
-	int dir = open(parent, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-	int rc;
-	if (dir < 0) {
-		rc = -errno;
-	} else {
-		rc = vt_replace_file(dir, strrchr(path, '/') + 1, text, strlen(text));
-		close(dir);
-	}
+	int rc = vt_write_file(path, (struct vt_new_file){text, strlen(text), .mode = 0600});
 	if (rc < 0)
 		return vt_fail(fail, rc, "cannot write %s: %s", path, strerror(-rc));
 	return 0;

@@ -322,7 +322,7 @@ static void test_save_and_load(void **state)
 	(void)state;
 	assert_non_null(mkdtemp(dir));
 	snprintf(path, sizeof path, "%s/vm1.conf", dir);
-	snprintf(temp, sizeof temp, "%s/.vm1.conf.new", dir);
+	snprintf(temp, sizeof temp, "%s/.vmtwin.new0", dir);
 	assert_int_equal(vt_unitconf_load(&c, dir, "vm1", &fail), -ENOENT);
 	assert_non_null(strstr(fail.text, "no unit 'vm1' on this host"));
 	assert_int_equal(vt_unitconf_parse(&c, "vm1",

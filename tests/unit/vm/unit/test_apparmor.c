@@ -5,9 +5,11 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <sys/stat.h>
+#include <sys/wait.h>
 #include <unistd.h>
 
 #include "base/os/read_file.h"
+#include "base/text/shell.h"
 #include "vm/unit/apparmor.h"
 #include "tests/unit/unit.h"
 
@@ -70,6 +72,29 @@ static void test_units_and_site(void **state)
 	wrote(0, "vm1", NULL, "/site/** r,\n# the end\n\"/vm/0/{,**}\" r, # vmtwin: unit vm\n");
 }
 
+static void test_units_at_once(void **state)
+{
+	enum { UNITS = 12 };
+	char text[1000];
+	int gate[2], status;
+	(void)state;
+	assert_int_equal(pipe(gate), 0);
+	for (int i = 0; i < UNITS; i++) {
+		if (fork() != 0)
+			continue;
+		close(gate[1]);
+		_exit(read(gate[0], text, 1) != 0 ||
+		      apparmor_write(dir, VT_WORD("vm%d", i), "/vm", NULL) != 1);
+	}
+	close(gate[0]);
+	close(gate[1]);
+	while (wait(&status) > 0)
+		assert_int_equal(status, 0);
+	assert_int_equal(vt_read_file(local, text, sizeof text, NULL), 0);
+	for (int i = 0; i < UNITS; i++)
+		assert_non_null(strstr(text, VT_WORD("unit vm%d\n", i)));
+}
+
 static void test_any_path(void **state)
 {
 	(void)state;
@@ -108,6 +133,7 @@ int main(void)
 {
 	static const struct CMUnitTest tests[] = {
 	    cmocka_unit_test_setup_teardown(test_units_and_site, setup, teardown),
+	    cmocka_unit_test_setup_teardown(test_units_at_once, setup, teardown),
 	    cmocka_unit_test_setup_teardown(test_any_path, setup, teardown),
 	    cmocka_unit_test_setup_teardown(test_without_apparmor, setup, teardown),
 	    cmocka_unit_test_setup_teardown(test_denial_of_one_image, setup, teardown),
