@@ -93,16 +93,15 @@ struct vt_versions vt_versions_take(const struct vt_kv *kv, const char *prefix)
 
 /* ---- comparing ------------------------------------------------------------------------------- */
 
-/* Pacemaker ignores the third number of a feature set when a node joins. */
+/*
+ * Pacemaker's controller admits a node whose third number is lower. But that node then refuses the
+ * leader's CIB, for which all numbers count.
+ */
 bool vt_versions_refused(const struct vt_versions *joiner, const struct vt_versions *leader)
 {
-	unsigned major, minor, leader_major, leader_minor;
-	if (sscanf(joiner->feature_set, "%4u.%4u", &major, &minor) != 2 ||
-	    sscanf(leader->feature_set, "%4u.%4u", &leader_major, &leader_minor) != 2)
-		return false;
-	if (major != leader_major)
-		return major < leader_major;
-	return minor < leader_minor;
+	return isdigit((unsigned char)joiner->feature_set[0]) &&
+	       isdigit((unsigned char)leader->feature_set[0]) &&
+	       strverscmp(joiner->feature_set, leader->feature_set) < 0;
 }
 
 static struct vt_versions load(const char *host, const char *suffix)
@@ -143,10 +142,14 @@ static void describe_refusal(const struct vt_host_versions *older,
 	const char *to_system = VT_WORD(" to %s", newer->versions.system);
 	const char *system =
 	    differ(older->versions.system, newer->versions.system) ? to_system : "";
+	/* A distribution can raise the feature set and keep the version. */
+	bool by_version = differ(older->versions.pacemaker, newer->versions.pacemaker);
+	const char *high = by_version ? newer->versions.pacemaker : newer->versions.feature_set;
+	const char *low = by_version ? older->versions.pacemaker : older->versions.feature_set;
 	vt_message(text, VT_VERSIONS_TEXT,
-		   "version of Pacemaker: %s on %s, but %s on %s. %s. To end that, upgrade %s%s "
+		   "%s of Pacemaker: %s on %s, but %s on %s. %s. To end that, upgrade %s%s "
 		   "as " VT_UPGRADE_GUIDE " says",
-		   newer->versions.pacemaker, newer->name, older->versions.pacemaker, older->name,
+		   by_version ? "version" : "feature set", high, newer->name, low, older->name,
 		   cost, older->name, system);
 }
 

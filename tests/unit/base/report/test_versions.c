@@ -51,7 +51,10 @@ static void only_an_older_feature_set_is_refused(void **state)
 		     {{.feature_set = "3.9.0"}, {.feature_set = "3.16.1"}, true},
 		     {{.feature_set = "3.20.0"}, {.feature_set = "4.0.0"}, true},
 		     {{.feature_set = "3.20.0"}, {.feature_set = "3.16.1"}, false},
-		     {{.feature_set = "3.16.1"}, {.feature_set = "3.16.2"}, false},
+		     {{.feature_set = "3.16.1"}, {.feature_set = "3.16.2"}, true},
+		     {{.feature_set = "3.19.6"}, {.feature_set = "3.19.10"}, true},
+		     {{.feature_set = "3.20.1"}, {.feature_set = "3.20.0"}, false},
+		     {{.feature_set = "3.19.6"}, {.feature_set = "3.19.6"}, false},
 		     {{.feature_set = ""}, {.feature_set = "3.20.0"}, false},
 		     {{.feature_set = "3.16.1"}, {.feature_set = "x"}, false}};
 	(void)state;
@@ -75,7 +78,12 @@ static void both_hosts_name_the_cost_and_the_cure(void **state)
 	assert_true(vt_versions_compare(&host1, &newer, text));
 	assert_non_null(strstr(text, "host1 cannot rejoin the cluster, so"));
 
-	strcpy(host1.versions.feature_set, "3.20.1");
+	strcpy(host1.versions.pacemaker, newer.versions.pacemaker);
+	assert_true(vt_versions_compare(&host1, &newer, text));
+	assert_non_null(
+	    strstr(text, "feature set of Pacemaker: 3.20.0 on host2, but 3.16.1 on host1"));
+
+	strcpy(host1.versions.feature_set, newer.versions.feature_set);
 	assert_true(vt_versions_compare(&newer, &host1, text));
 	assert_non_null(strstr(text, "system: Debian 12 on host1, but Debian 13 on host2"));
 }
