@@ -295,7 +295,7 @@ of *vmtwin-site.conf*(5), which describe the hosts, may be written in a unit fil
 
 *restarts*, *restart_window*
 	How many times a failed VM is restarted on the same host. After that it is started on the other host, if that host's copy is up
-	to date. Otherwise it stays down until the copy is up to date, or until you run *pcs resource cleanup*. The count of failures is reset when
+	to date. Otherwise it stays down until the copy is up to date, or until you run *pcs resource cleanup* _UNIT_. The count of failures is reset when
 	there has been no failure for the time *restart_window*. *restarts*: 1 to 1000. *restart_window*: 1min to 720h, and longer than *start_tries*
 	x *start_interval* plus 10 s. Default: 2, 24h. It does not count as a failure if you end the VM by *virsh destroy*, *virsh managedsave* or a
 	revert to a snapshot.

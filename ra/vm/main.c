@@ -15,6 +15,7 @@
 #include "base/report/moving.h"
 #include "vm/files/file.h"
 #include "vm/running/qemu_proc.h"
+#include "ra/vm/move/forget.h"
 #include "ra/vm/move/moves.h"
 #include "ra/vm/start/order.h"
 #include "ra/vm/params.h"
@@ -40,6 +41,7 @@ static enum ocf_code run_start(struct ocf_run *run)
 		code = vm_init_numbers(&vm);
 	if (code == OCF_SUCCESS) {
 		struct vt_fail fail = {.code = 0};
+		vm_expect_recorded_moves(&vm);
 		enum vm_role_place role = vm_fetch_role(&vm, arrives, &fail);
 		if (role == VM_ROLE_ELSEWHERE)
 			return OCF_SUCCESS;
@@ -75,7 +77,10 @@ static enum ocf_code run_monitor(struct ocf_run *run)
 	enum ocf_code code = vm_init(&vm, run, TO_INSPECT);
 	if (code != OCF_SUCCESS)
 		return code;
-	return vm_monitor(&vm);
+	code = vm_monitor(&vm);
+	if (!run->probe && (code == OCF_SUCCESS || code == OCF_DEGRADED))
+		vm_forget_recorded_moves(&vm);
+	return code;
 }
 
 static enum ocf_code run_validate(struct ocf_run *run)

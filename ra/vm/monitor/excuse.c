@@ -36,8 +36,7 @@ void vm_mark_ended_by_person(const struct vm *vm, bool by_person)
 		vt_run_file_save(&mark, vm->unit, SUFFIX);
 }
 
-/* A cleanup would also erase the VM's history on this host. After a live move, Pacemaker then takes
- * that move for a failed one, and restarts the VM. */
+/* A cleanup would also erase the VM's other failures on this host. */
 void vm_discount_marked_failure(const struct vm *vm)
 {
 	char answer[512] = "";
