@@ -8,6 +8,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "base/os/domain_files.h"
 #include "base/os/replace.h"
 #include "base/report/unit_log.h"
 #include "base/report/task.h"
@@ -184,7 +185,7 @@ static enum exit_code swap(struct place *p)
 		return job_fail(p->job, "the restore is half done");
 	if (qemu_proc_find(p->conf.domain) > 0)
 		return job_fail(p->job, "the VM still runs; shut it down with `%s`",
-				VT_SHELL("virsh", "shutdown", p->conf.domain));
+				VT_SHELL("virsh", "shutdown", VT_DOMAIN_HERE(p->conf.domain)));
 	unlink(VT_WORD("%s/" VM_RESTORED, directory));
 	if (tree_check_unused_by_others(directory, p->conf.domain, &fail) < 0 ||
 	    restore_swap(&p->r->mark, directory, &fail) < 0)
