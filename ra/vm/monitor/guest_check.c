@@ -12,6 +12,7 @@
 #include "base/paths.h"
 #include "base/text/xml.h"
 #include "vm/disks/disks.h"
+#include "vm/running/quiesce.h"
 #include "monitoring/status/sample.h"
 #include "ra/vm/monitor/lasting.h"
 
@@ -136,7 +137,9 @@ bool vm_guest_detect_hang(const struct vm *vm, virDomainPtr dom, struct vt_fail 
 	    dom && checks_by(vm->run, "agent") && read_timeout(vm->run, &timeout_s) == OCF_SUCCESS;
 	if (checked)
 		guard_doing(vm->note, "asking the guest agent of domain %s", vm->domain);
-	bool silent = checked && is_connected(dom) && is_silent(dom) && !writes_are_held(vm);
+	/* An agent does one thing at a time, so a freeze that hangs in a hook makes it silent. */
+	bool silent = checked && !vm_quiesce_is_marked(vm->unit) && is_connected(dom) &&
+		      is_silent(dom) && !writes_are_held(vm);
 	uint64_t silent_s = vm_track_duration_ms(vm, "silent", silent) / 1000;
 	bool hangs = silent && silent_s >= (uint64_t)timeout_s;
 	vm_track_duration_ms(vm, "hung", hangs);

@@ -78,7 +78,9 @@ static int check_vm(struct vm *vm, struct vm_live *live, struct vt_fail *fail)
 		return vt_fail(fail, -ENOTSUP,
 			       "the state of its TPM is mirrored only from its next start on");
 	if (!is_thawed(vm, dom))
-		return vt_fail(fail, -EBUSY, "its file systems are frozen for a view");
+		return vt_fail(fail, -EBUSY,
+			       "a freeze of its file systems has not ended; see `vmtwin log %s`",
+			       vm->unit);
 	return 0;
 }
 

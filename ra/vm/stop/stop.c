@@ -243,6 +243,7 @@ static enum vm_seen end_domain(struct vm *vm, virDomainPtr dom, enum vm_seen see
 						  .shown = shown,
 						  .give_up = must_give_up};
 	if (!no_disk && (seen == VM_RUNNING || seen == VM_IN_JOB)) {
+		vm_quiesce_clean_up(vm->unit, dom); /* a frozen guest cannot shut down */
 		vt_stop_set_left(shown, guest_ms_left(vm));
 		vm_unit_log(vm,
 			    "the cluster stops the VM: its guest has %ld s to shut down; to stop "

@@ -3,7 +3,6 @@
  * The part of a view's --freeze that runs on the VM's host. It thaws the guest by itself, so that
  * nothing that happens to the view or its host leaves the guest frozen.
  */
-#include <libvirt/virterror.h>
 #include <poll.h>
 #include <signal.h>
 #include <stdio.h>
@@ -12,6 +11,8 @@
 #include "base/paths.h"
 #include "base/report/moving.h"
 #include "vm/running/connect.h"
+#include "vm/running/domain.h"
+#include "vm/running/guest_agent.h"
 #include "vm/running/quiesce.h"
 #include "protocol/ipc/ask_worker.h"
 #include "commands/job/job.h"
@@ -57,31 +58,43 @@ static bool claim(const char *unit, int handle, long ticket)
 	return false;
 }
 
+/* Call it with the mark, which a move that begins later sees. */
+static enum exit_code check_guest(const char *unit, virDomainPtr dom)
+{
+	struct vt_fail fail = {0};
+	if (vt_moving_is_locked(unit, NULL))
+		return vt_error(EX_FAILED, "%s: it is moving", unit);
+	if (vm_agent_check_thawed(dom, &fail) < 0)
+		return vt_error(EX_FAILED, "%s: a freeze needs qemu-guest-agent in the guest: %s",
+				unit, fail.text);
+	return EX_DONE;
+}
+
 static enum exit_code freeze(const char *unit, virDomainPtr dom, long ticket)
 {
 	signal(SIGTERM, on_signal);
 	signal(SIGINT, on_signal);
 	signal(SIGHUP, on_signal);
+	struct vt_fail fail = {0};
 	int handle = vm_quiesce_mark(unit);
 	if (handle < 0)
-		return vt_error(EX_FAILED, "%s: another view is freezing it", unit);
-	/* A move that begins later sees the mark. */
-	if (vt_moving_is_locked(unit, NULL)) {
-		vm_quiesce_thaw(handle, unit, NULL);
-		return vt_error(EX_FAILED, "%s: it is moving", unit);
+		return vt_error(EX_FAILED,
+				"%s: an earlier freeze has not ended; see `vmtwin log %s`", unit,
+				unit);
+	enum exit_code code = check_guest(unit, dom);
+	if (code != EX_DONE) {
+		vm_quiesce_unmark(handle, unit);
+		return code;
 	}
-	enum exit_code code = EX_DONE;
-	int quiesced = virDomainFSFreeze(dom, NULL, 0, 0);
+	int quiesced = vm_agent_freeze(dom, &fail);
 	if (quiesced < 0)
-		code = vt_error(EX_FAILED, "%s: %s", unit, virGetLastErrorMessage());
+		code = vt_error(EX_FAILED, "%s: the freeze has failed, or taken more than %d s: %s",
+				unit, VM_AGENT_FREEZE_S, fail.text);
 	else if (!claim(unit, handle, ticket))
 		code = vt_error(EX_FAILED, "%s: no view was made within %d s", unit, VM_QUIESCE_S);
-	int thawed = vm_quiesce_thaw(handle, unit, dom);
+	int thawed = vm_quiesce_thaw(handle, unit, dom, &fail);
 	if (thawed < 0)
-		return vt_error(EX_FAILED,
-				"%s: its guest may still be frozen, and the cluster goes on trying "
-				"to thaw it: %s",
-				unit, virGetLastErrorMessage());
+		return vt_error(EX_FAILED, "%s: %s", unit, fail.text);
 	if (code == EX_DONE && quiesced > 0 && thawed == 0)
 		return vt_error(EX_FAILED, "%s: its guest has thawed too early", unit);
 	return code;
@@ -99,15 +112,12 @@ enum exit_code freeze_command(const struct vt_call *call)
 	if (vt_unitconf_load(&conf, VT_UNIT_DIR, call->unit, &fail) < 0)
 		return vt_error(EX_FAILED, "%s", fail.text);
 	virConnectPtr conn = vm_libvirt_open(VT_LIBVIRT_URI);
-	virDomainPtr dom = NULL;
-	if (conn)
-		dom = virDomainLookupByName(conn, conf.domain);
+	virDomainPtr dom = vm_domain_of_unit(conn, &conf, &fail);
 	enum exit_code code;
-	if (dom && vm_is_thawed(dom))
+	if (dom)
 		code = freeze(call->unit, dom, ticket);
 	else
-		code = vt_error(EX_FAILED, "%s: a freeze needs qemu-guest-agent in the guest: %s",
-				call->unit, virGetLastErrorMessage());
+		code = vt_error(EX_FAILED, "%s: %s", call->unit, fail.text);
 	if (dom)
 		virDomainFree(dom);
 	if (conn)

@@ -44,9 +44,12 @@ static enum exit_code list(const struct vt_call *call)
 
 enum exit_code snapshot_command(const struct vt_call *call)
 {
-	bool deletes = vt_given(call, "delete");
+	bool deletes = vt_given(call, "delete"), unfrozen = vt_given(call, "no-freeze");
 	if (deletes && vt_given(call, "list"))
 		return vt_error(EX_BAD_USAGE, "give --list or --delete, not both");
+	if (unfrozen && (deletes || vt_given(call, "list")))
+		return vt_error(EX_BAD_USAGE,
+				"--no-freeze is only for making a snapshot; leave it out");
 	if (vt_given(call, "list"))
 		return list(call);
 	if (!call->unit)
@@ -55,6 +58,9 @@ enum exit_code snapshot_command(const struct vt_call *call)
 	enum exit_code code;
 	if (deletes)
 		code = disks_run(call, (struct disks){.option = "--delete"}, snapshot_delete);
+	else if (unfrozen)
+		code = disks_run(call, (struct disks){.option = SNAPSHOT_NO_FREEZE},
+				 snapshot_take_unfrozen);
 	else
 		code = disks_run(call, (struct disks){.option = NULL}, snapshot_take);
 	if (!job_is_relayed() && code != EX_NO_ANSWER)
@@ -63,11 +69,12 @@ enum exit_code snapshot_command(const struct vt_call *call)
 }
 
 const char snapshot_help[] =
-    "Usage: vmtwin snapshot UNIT [--delete]\n"
+    "Usage: vmtwin snapshot UNIT [--no-freeze | --delete]\n"
     "       vmtwin snapshot [UNIT] --list\n\n"
     "Keeps the disks, the definition, the NVRAM and the TPM of the running VM as they are now,\n"
     "but not its memory. If the guest has an agent, its file systems are frozen for that\n"
     "moment. `vmtwin revert` goes back to the snapshot. A VM can have one. It grows on both\n"
     "hosts with each write, and it is no backup, so delete it soon.\n\n"
-    "  --delete   give the snapshot up; the VM goes on running, and keeps its present state\n"
-    "  --list     show the age and the size of each snapshot\n\n" DISKS_EXIT_CODES;
+    "  --no-freeze   do not freeze; the snapshot is then what a power cut would leave\n"
+    "  --delete      give the snapshot up; the VM goes on running, and keeps its present state\n"
+    "  --list        show the age and the size of each snapshot\n\n" DISKS_EXIT_CODES;

@@ -16,6 +16,9 @@
  * an exit code.
  */
 enum exit_code snapshot_take(struct disks *d);
+#define SNAPSHOT_NO_FREEZE "--no-freeze"
+/* Does the same without asking the guest's agent for anything. */
+enum exit_code snapshot_take_unfrozen(struct disks *d);
 /*
  * Deletes the snapshot, or what an interrupted command has left of one, and prints the result. The
  * VM keeps its present state. Returns an exit code, which is EX_DONE also if there is no snapshot.

@@ -14,6 +14,7 @@
 #include "vm/definition/portable.h"
 #include "vm/running/quiesce.h"
 #include "vm/files/tpm.h"
+#include "vm/running/guest_agent.h"
 #include "vm/unit/dirs.h"
 
 #define FIRST_BYTES (64u << 20) /* for the overlays' tables, and the guest's first writes */
@@ -21,7 +22,7 @@
 struct taking {
 	char folder[DIR_PATH_MAX];
 	char *request; /* libvirt's <domainsnapshot> */
-	bool frozen;
+	bool may_freeze, frozen;
 };
 
 /* ---- what prevents it ------------------------------------------------------------------------ */
@@ -162,37 +163,48 @@ static int switch_to_overlays(struct disks *d, void *ctx, struct vt_fail *fail)
 }
 
 /* Without a freeze the snapshot is still worth having: it is what a power cut would leave. */
-static int switch_frozen(struct disks *d, struct taking *t, struct vt_fail *fail)
+static int switch_frozen(struct disks *d, struct taking *t, int handle, struct vt_fail *fail)
 {
-	const char *unit = d->conf.name;
-	int handle = vm_quiesce_mark(unit);
-	if (handle < 0)
-		return vt_fail(fail, handle,
-			       "a backup is freezing the guest; try again in a minute");
-	/* A move that begins later sees the mark. */
-	if (vt_moving_is_locked(unit, NULL)) {
-		vm_quiesce_thaw(handle, unit, NULL);
-		return vt_fail(fail, -EBUSY, "the VM is moving; try again when it has arrived");
-	}
-	bool has_agent = d->live.agent_connected && vm_is_thawed(d->dom);
-	if (!has_agent) {
-		vm_quiesce_thaw(handle, unit, NULL);
-		return snapshot_switch_images(d, switch_to_overlays, t, fail);
-	}
-	t->frozen = virDomainFSFreeze(d->dom, NULL, 0, 0) > 0;
-	if (!t->frozen)
-		job_print(&d->job, "the guest's agent has frozen no file system: %s",
-			  virGetLastErrorMessage());
+	struct vt_fail why = {0};
+	int frozen = vm_agent_freeze(d->dom, &why);
+	t->frozen = frozen > 0;
+	if (frozen == 0)
+		job_print(&d->job, "the guest's agent has found no file system to freeze");
+	if (frozen < 0)
+		job_print(&d->job, "the guest's freeze has failed, or taken more than %d s: %s",
+			  VM_AGENT_FREEZE_S, why.text);
 	int rc = snapshot_switch_images(d, switch_to_overlays, t, fail);
-	int thawed = vm_quiesce_thaw(handle, unit, d->dom);
+	int thawed = vm_quiesce_thaw(handle, d->conf.name, d->dom, &why);
 	if (thawed < 0)
-		job_print(&d->job,
-			  "the guest may still be frozen, and the cluster goes on trying to thaw "
-			  "it: %s",
-			  virGetLastErrorMessage());
+		job_print(&d->job, "%s", why.text);
 	if (thawed == 0) /* Windows thaws by itself after ten seconds */
 		t->frozen = false;
 	return rc;
+}
+
+static int switch_unfrozen(struct disks *d, struct taking *t, struct vt_fail *fail)
+{
+	if (vt_moving_is_locked(d->conf.name, NULL))
+		return vt_fail(fail, -EBUSY, "the VM is moving; try again when it has arrived");
+	return snapshot_switch_images(d, switch_to_overlays, t, fail);
+}
+
+static int switch_images(struct disks *d, struct taking *t, struct vt_fail *fail)
+{
+	const char *unit = d->conf.name;
+	if (!t->may_freeze || !d->live.agent_connected)
+		return switch_unfrozen(d, t, fail);
+	int handle = vm_quiesce_mark(unit);
+	if (handle < 0)
+		return vt_fail(fail, handle,
+			       "an earlier freeze of the guest has not ended; try again in a "
+			       "minute, or do without a freeze: `%s`",
+			       VT_SHELL("vmtwin", "snapshot", unit, SNAPSHOT_NO_FREEZE));
+	/* A move that begins later sees the mark. */
+	if (!vt_moving_is_locked(unit, NULL) && vm_agent_check_thawed(d->dom, NULL) == 0)
+		return switch_frozen(d, t, handle, fail);
+	vm_quiesce_unmark(handle, unit);
+	return switch_unfrozen(d, t, fail);
 }
 
 static int complete(const struct disks *d, const struct taking *t, struct vt_fail *fail)
@@ -210,7 +222,7 @@ static int take(struct disks *d, struct taking *t, struct vt_fail *fail)
 {
 	dir_join(t->folder, d->conf.directory, SNAPSHOT_UNFINISHED_DIR);
 	if (make_folder(d, t, fail) < 0 || make_overlays(d, t, fail) < 0 ||
-	    switch_frozen(d, t, fail) < 0)
+	    switch_images(d, t, fail) < 0)
 		return fail->code;
 	return complete(d, t, fail);
 }
@@ -225,11 +237,11 @@ static enum exit_code refuse_second(const struct disks *d, const struct vt_snaps
 			VT_SHELL("vmtwin", "snapshot", d->conf.name, "--delete"));
 }
 
-enum exit_code snapshot_take(struct disks *d)
+static enum exit_code check_and_take(struct disks *d, bool may_freeze)
 {
 	struct job *job = &d->job;
 	struct vt_fail fail = {0};
-	struct taking t = {.request = NULL};
+	struct taking t = {.may_freeze = may_freeze};
 	const struct vt_snapshot old = snapshot_inspect(d->conf.directory);
 	if (old.time)
 		return refuse_second(d, &old);
@@ -260,4 +272,14 @@ enum exit_code snapshot_take(struct disks *d)
 		  kind, VT_SHELL("vmtwin", "revert", d->conf.name),
 		  VT_SHELL("vmtwin", "snapshot", d->conf.name, "--delete"));
 	return EX_DONE;
+}
+
+enum exit_code snapshot_take(struct disks *d)
+{
+	return check_and_take(d, true);
+}
+
+enum exit_code snapshot_take_unfrozen(struct disks *d)
+{
+	return check_and_take(d, false);
 }

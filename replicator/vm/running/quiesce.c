@@ -4,13 +4,14 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <libvirt/virterror.h>
-#include <stdlib.h>
 #include <string.h>
 #include <sys/file.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
 #include "base/unit_paths.h"
+#include "vm/running/guest_agent.h"
+#include "vm/running/thawer.h"
 
 #define MARK(unit) vt_unit_path((char[PATH_MAX + 1]){""}, VT_RUN_DIR, unit, "frozen")
 #define SUSPENDED(unit) vt_unit_path((char[PATH_MAX + 1]){""}, VT_RUN_DIR, unit, "suspended")
@@ -26,17 +27,6 @@ static int take(const char *mark, int flags)
 		return fd;
 	close(fd);
 	return -EBUSY;
-}
-
-/* The guest agent refuses this query while the file systems are frozen. */
-bool vm_is_thawed(virDomainPtr dom)
-{
-	virDomainFSInfoPtr *all = NULL;
-	int count = virDomainGetFSInfo(dom, &all, 0);
-	for (int i = 0; i < count; i++)
-		virDomainFSInfoFree(all[i]);
-	free(all);
-	return count >= 0;
 }
 
 int vm_quiesce_mark(const char *unit)
@@ -56,17 +46,38 @@ bool vm_quiesce_is_released(int handle, long ticket)
 	return fstat(handle, &st) != 0 || st.st_size == ticket;
 }
 
-int vm_quiesce_thaw(int handle, const char *unit, virDomainPtr dom)
+void vm_quiesce_unmark(int handle, const char *unit)
 {
-	int thawed = 0;
-	if (dom)
-		thawed = virDomainFSThaw(dom, NULL, 0, 0);
-	if (thawed < 0 && vm_is_thawed(dom)) /* an agent may be set to refuse freezes */
-		thawed = 0;
-	if (thawed >= 0)
+	struct stat st;
+	if (fstat(handle, &st) == 0 && st.st_nlink > 0) /* else the VM was stopped meanwhile */
 		unlink(MARK(unit));
 	close(handle);
-	return thawed;
+}
+
+static void leave_to_thawer(int handle, const char *unit, virDomainPtr dom)
+{
+	vm_thawer_start(unit, dom, handle, MARK(unit));
+	close(handle);
+}
+
+int vm_quiesce_thaw(int handle, const char *unit, virDomainPtr dom, struct vt_fail *fail)
+{
+	struct vt_fail why = {0};
+	int thawed = vm_agent_thaw(dom, &why);
+	if (thawed >= 0) {
+		vm_quiesce_unmark(handle, unit);
+		return thawed;
+	}
+	leave_to_thawer(handle, unit, dom);
+	return vt_fail(fail, thawed,
+		       "the guest may be frozen, or freeze later: %s. It is thawed as soon as its "
+		       "agent answers; see `vmtwin log %s`",
+		       why.text, unit);
+}
+
+bool vm_quiesce_is_marked(const char *unit)
+{
+	return unit && access(MARK(unit), F_OK) == 0;
 }
 
 bool vm_quiesce_clean_up(const char *unit, virDomainPtr dom)
@@ -74,10 +85,14 @@ bool vm_quiesce_clean_up(const char *unit, virDomainPtr dom)
 	vm_suspend_clean_up(unit, dom);
 	if (!unit)
 		return true;
+	if (!dom) {
+		unlink(MARK(unit));
+		return true;
+	}
 	int handle = take(MARK(unit), 0);
-	if (handle < 0)
-		return handle != -EBUSY;
-	return vm_quiesce_thaw(handle, unit, dom) >= 0;
+	if (handle >= 0)
+		leave_to_thawer(handle, unit, dom);
+	return !vm_quiesce_is_marked(unit);
 }
 
 /* ---- a short suspension ---------------------------------------------------------------------- */

@@ -2,8 +2,9 @@
 /*
  * Freezes of a guest's file systems, and short suspensions, that are undone even after a kill. A
  * guest whose file systems vmtwin may have frozen has the marker file VT_RUN_DIR/UNIT.frozen. The
- * process that freezes them holds a lock on it. If that process is killed, the VM's agent thaws
- * them. UNIT.suspended does the same for a guest that vmtwin has suspended for a moment.
+ * process that freezes them holds a lock on it. If that process is killed, the VM's monitor
+ * starts a thawer (thawer.h). UNIT.suspended does the same for a guest that vmtwin has suspended
+ * for a moment.
  */
 #ifndef VMTWIN_VM_RUNNING_QUIESCE_H
 #define VMTWIN_VM_RUNNING_QUIESCE_H
@@ -15,8 +16,6 @@
 
 #define VM_QUIESCE_S 20 /* at most, from the end of the freeze */
 
-/* Returns true if the guest agent answers, and the guest's file systems are not frozen. */
-bool vm_is_thawed(virDomainPtr dom);
 /*
  * Creates and locks the unit's marker file; call it before the freeze. Returns a handle for
  * vm_quiesce_thaw, or a negative errno (-EBUSY: another process holds it).
@@ -29,15 +28,20 @@ int vm_quiesce_mark(const char *unit);
 void vm_quiesce_release(const char *unit, long ticket);
 /* Returns true if vm_quiesce_release was called with this ticket, or if the handle is unusable. */
 bool vm_quiesce_is_released(int handle, long ticket);
+/* Removes the marker and closes the handle, if no freeze was asked for after all. */
+void vm_quiesce_unmark(int handle, const char *unit);
 /*
- * Thaws the guest's file systems, removes the marker, and closes the handle. Pass NULL as dom if
- * they were not frozen after all. Returns how many were still frozen, or -1 if they may stay
- * frozen; then the marker stays.
+ * Thaws the guest's file systems, removes the marker, and closes the handle. Call it also after a
+ * freeze that has failed. Returns how many were still frozen. If they may be frozen now or later,
+ * it leaves the marker to a thawer, and returns a negative errno with a sentence in fail.
  */
-int vm_quiesce_thaw(int handle, const char *unit, virDomainPtr dom);
+int vm_quiesce_thaw(int handle, const char *unit, virDomainPtr dom, struct vt_fail *fail);
+/* Returns true while the guest may be frozen by vmtwin, or its agent busy with that freeze. */
+bool vm_quiesce_is_marked(const char *unit);
 /*
- * Ends a freeze or suspension that a killed process has left. dom is NULL if the VM is off. Returns
- * false if the guest may still be frozen.
+ * Ends a suspension that a killed process has left, and starts a thawer for such a freeze. It does
+ * not wait for an agent that hangs. dom is NULL if the VM is off. Returns false if the guest may
+ * still be frozen.
  */
 bool vm_quiesce_clean_up(const char *unit, virDomainPtr dom);
 

@@ -4,10 +4,10 @@
 #include <libvirt/libvirt.h>
 #include <poll.h>
 #include <pthread.h>
-#include <time.h>
 
 #include "base/paths.h"
 #include "vm/running/connect.h"
+#include "vm/running/guest_agent.h"
 
 #define POLL_MS 50
 #define AGAIN_MS 1000
@@ -41,12 +41,11 @@ static bool suspend(virDomainPtr dom)
  */
 static bool resume(virDomainPtr dom)
 {
-	struct timespec now;
 	int state = VIR_DOMAIN_RUNNING;
 	if (virDomainResume(dom) != 0)
 		state = state_of(dom);
-	if (state == VIR_DOMAIN_RUNNING && clock_gettime(CLOCK_REALTIME, &now) == 0)
-		virDomainSetTime(dom, now.tv_sec, (unsigned)now.tv_nsec, 0);
+	if (state == VIR_DOMAIN_RUNNING)
+		vm_agent_set_time(dom, NULL);
 	return state >= 0 && state != VIR_DOMAIN_PAUSED;
 }
 
