@@ -264,7 +264,7 @@ libvirt, it saves that definition as _DOMAIN_.xml.libvirt.
 Snapshots and backup checkpoints move with the VM. The agent saves libvirt's metadata about them in _snapshots_ and _checkpoints_ in the
 unit's directory, and restores it at the next start, on either host. Create and delete them while the VM runs. You can list, revert
 to and delete snapshots there as far as the installed libvirt can; libvirt 9 can neither revert to an external snapshot nor merge it when it
-is deleted. To add a snapshot from a file, use *virsh snapshot-create* _DOMAIN_ _FILE_ *--redefine*. Give memory files (*--memspec*) a path
+is deleted. To add a snapshot from a file, use *virsh snapshot-create* _UUID_ _FILE_ *--redefine*. Give memory files (*--memspec*) a path
 in the unit's directory: only that directory is mirrored. If libvirt on the starting host has a snapshot or checkpoint that the unit lacks,
 the agent removes it from libvirt and saves its XML as _NAME_.xml.forgotten. *vmtwin log* lists each snapshot or checkpoint that is deleted or
 cannot be restored.
@@ -320,7 +320,7 @@ of *vmtwin-site.conf*(5), which describe the hosts, may be written in a unit fil
 	and moves of other VMs wait until the guest is off.
 
 	So set fewer tries for a guest that ignores the request: *stop_tries* = 24 gives it 2 minutes. *vmtwin shutdown* has a limit of its
-	own. If a VM is shutting down and you want to end it at once, run *virsh destroy* _DOMAIN_.
+	own. If a VM is shutting down and you want to end it at once, run the *virsh destroy* command that *vmtwin log* _UNIT_ shows.
 
 *on_guest_shutdown*
 	restart: a VM that was shut down from inside is started again, and that counts as a failure. stay_off: it stays off until you
@@ -333,8 +333,8 @@ of *vmtwin-site.conf*(5), which describe the hosts, may be written in a unit fil
 	agent: the cluster pings QEMU's guest agent every 10 seconds. The guest hangs if the agent is connected, but has not answered for
 	*guest_timeout* seconds (10 to 3600, default 120). Nothing is checked while the agent is not connected. So a guest may take any time
 	to boot, reboot or install updates, but a hang during that time is not detected. The timer is stopped while the VM is paused, while
-	the mirror holds its writes, or while libvirt waits for another command of the agent. libvirt marks the domain as tainted by
-	"custom-ga-command", which has no effect.
+	the mirror holds its writes, while libvirt waits for another command of the agent, and until the agent has ended a freeze that vmtwin
+	has asked for. libvirt marks the domain as tainted by "custom-ga-command", which has no effect.
 
 	watchdog: from its next start the VM gets a watchdog device (i6300esb), unless it has one. The saved definition stays as it is. A
 	program in the guest must feed it, for example systemd with RuntimeWatchdogSec=120. Make that time longer than a fencing takes: the

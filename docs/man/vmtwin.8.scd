@@ -20,7 +20,7 @@ vmtwin - create and manage virtual machines that are mirrored between two hosts
 *vmtwin grow-disk* _UNIT_ _DISK_ _SIZE_++
 *vmtwin import-disk* _UNIT_ _DISK_++
 *vmtwin tune-disks* _UNIT_++
-*vmtwin snapshot* _UNIT_ [--delete]++
+*vmtwin snapshot* _UNIT_ [--no-freeze | --delete]++
 *vmtwin snapshot* [_UNIT_] --list++
 *vmtwin revert* _UNIT_ [--yes]++
 *vmtwin restore* _UNIT_ [_POINT_ | --from _DIR_] [--as _NAME_] [--directory _DIR_] [--yes]++
@@ -220,6 +220,12 @@ examples.
 	During the switch to the overlays the guest is suspended, and its file systems are frozen if it has an agent. If the command is killed at
 	that moment, the cluster's next monitor operation resumes the guest and thaws its file systems. A VM has at most one snapshot; a second one
 	is refused. /usr/share/doc/vmtwin/docs/guide/SNAPSHOTS.md has the limits.
+
+	If the agent has not frozen the file systems within 70 seconds, the snapshot is made without that. The guest is thawed as soon as its
+	agent answers again. Until then it cannot be frozen again or move live.
+
+	*--no-freeze*
+		Do not ask the guest's agent to freeze. The snapshot is then what a power cut would leave.
 
 	*--delete*
 		Merge the overlays into the images, while the VM runs. It also removes what an interrupted command has left.
@@ -756,6 +762,7 @@ examples.
 	*--freeze*
 		The guest agent freezes the guest's file systems for that moment, usually for less than a second. The VM's host thaws them
 		at most 20 seconds after the agent has reported the freeze. If that process is killed, the cluster's next monitor thaws them.
+		If the freeze takes more than 70 seconds, no view is made, and the guest is thawed as soon as its agent answers again.
 
 	*--rate* _SIZE_
 		Read at most _SIZE_ per second, for example 50M.
