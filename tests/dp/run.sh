@@ -367,6 +367,19 @@ test_qemu() {
 	qemu-img check -q "$SB/q" || fail "the copy is not sound"
 }
 
+# QEMU finds the alignment by trying reads, and refuses to write to a raw image whose size is no multiple of it.
+test_alignment_is_the_stores() {
+	local file size
+	pair_start && pair_up || return
+	for size in 512 1536 $((255 * 63 * 512)) 8M; do
+		qemu-img create -q -f raw "$MA/r" "$size" || fail "qemu-img create" || return
+		for file in "$SA/r" "$MA/r"; do
+			qemu-io -t none -f raw -c 'read -q 0 512' "$file" || fail "QEMU does not open $file with $size bytes" || return
+		done
+	done
+	qemu-io -t none -f raw -c 'write -q -P 7 512 512' "$MA/r" && compare
+}
+
 test_fio_overlapping() {
 	pair_start && pair_up || return
 	fio --name=a --filename="$MA/f" --size=8M --rw=randwrite --bsrange=512-64k --bs_unaligned=0 \

@@ -103,12 +103,22 @@ static void read_done(struct path_op *op, int res)
 		answer_read(op, res);
 }
 
+/*
+ * QEMU finds the alignment of direct I/O by the shortest read at a file's beginning that succeeds.
+ * If that is one byte, it assumes 4 KiB, and refuses a raw image whose size is no multiple of that.
+ * Other unaligned requests are served, because the kernel splits large ones wherever it likes.
+ */
+static bool is_too_short_for_store(struct store_inode *inode, size_t size, off_t off, int flags)
+{
+	return off == 0 && (flags & O_DIRECT) && size < store_direct_align(inode);
+}
+
 static void ll_read(fuse_req_t req, fuse_ino_t ino, size_t size, off_t off,
 		    struct fuse_file_info *fi)
 {
 	struct data_path *path = front_path_of(req);
-	(void)fi;
-	if (size > FRAME_PAYLOAD_MAX) {
+	if (size > FRAME_PAYLOAD_MAX ||
+	    is_too_short_for_store(front_inode_of(req, ino), size, off, fi->flags)) {
 		fuse_reply_err(req, EINVAL);
 		return;
 	}
