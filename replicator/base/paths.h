@@ -34,6 +34,7 @@
 #define VT_SETUP_PATH VT_LIBEXEC_DIR "/vmtwin-setup"
 #define VT_VM_AGENT_PATH "/usr/lib/ocf/resource.d/vmtwin/vm"
 #define VT_SYSTEMCTL "/usr/bin/systemctl"
+#define VT_QEMU_IO "/usr/bin/qemu-io"
 #define VT_SYSTEMD_RUNS "/run/systemd/system" /* sd_booted(3) */
 #define VT_LIBVIRT_URI "qemu:///system"
 #define VT_CMAPCTL "/usr/sbin/corosync-cmapctl"

@@ -63,6 +63,8 @@ COMMAND(import_disk, "import-disk", GROUP_VMS, "UNIT DISK", "",
 	"bring a disk that is not mirrored into the unit", .root = true, .relayed = true)
 COMMAND(tune_disks, "tune-disks", GROUP_VMS, "UNIT", "",
 	"give a VM's disks the settings for parallel writes", .root = true, .relayed = true)
+COMMAND(repair_disks, "repair-disks", GROUP_VMS, "UNIT", "",
+	"repair images that a crash has left dirty", .root = true, .relayed = true)
 
 #define GROUP_SNAPSHOT "Snapshots"
 COMMAND(snapshot, "snapshot", GROUP_SNAPSHOT, "[UNIT]", "list delete",

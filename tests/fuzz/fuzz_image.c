@@ -18,13 +18,25 @@ static void read_name(const char *text)
 
 static void read_names(const uint8_t *data, size_t size)
 {
+	struct vt_image image;
 	struct vt_image_names n;
 	int fd = memfd_create("image", 0);
-	require(fd >= 0 && write(fd, data, size) == (ssize_t)size && vt_image_names(fd, &n) == 0);
+	require(fd >= 0 && write(fd, data, size) == (ssize_t)size &&
+		vt_image_names(fd, &image, &n) >= 0);
 	require(memchr(n.backing, '\0', sizeof n.backing) &&
 		memchr(n.backing_format, '\0', sizeof n.backing_format) &&
 		memchr(n.data_file, '\0', sizeof n.data_file));
 	close(fd);
+}
+
+static void blank(const uint8_t *data, size_t size)
+{
+	uint8_t head[VT_IMAGE_SECTOR] = {0};
+	struct vt_image image;
+	memcpy(head, data, size < sizeof head ? size : sizeof head);
+	vt_image_blank(head);
+	require(!vt_image_parse(head, &image) ||
+		!(image.len || image.data_file || image.dirty || image.encrypted));
 }
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
@@ -35,6 +47,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 	require(!vt_image_parse(head, &image) ||
 		(image.len < VT_PATH_MAX && (image.len == 0 || image.offset >= 20)));
 	read_names(data, size);
+	blank(data, size);
 	char *text = text_of(data, size);
 	read_name(text);
 	free(text);

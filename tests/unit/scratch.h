@@ -24,13 +24,19 @@ static inline const char *expand(const char *text)
 	return out;
 }
 
-/* Runs the script in the new directory. There $c creates an image of qcow2. */
-static inline void scratch_make(const char *script)
+/* Returns true if the script succeeds in the directory. There $c creates an image of qcow2. */
+static inline bool scratch_holds(const char *script)
 {
 	char all[2048];
 	snprintf(all, sizeof all, "set -e; cd @; c='qemu-img create -q -f qcow2'; %s", script);
+	return system(expand(all)) == 0; /* NOLINT(cert-env33-c) */
+}
+
+/* Makes the directory, and fills it with the script. */
+static inline void scratch_make(const char *script)
+{
 	assert_non_null(mkdtemp(top));
-	assert_int_equal(system(expand(all)), 0); /* NOLINT(cert-env33-c) */
+	assert_true(scratch_holds(script));
 }
 
 static inline int scratch_remove(void **state)

@@ -15,7 +15,9 @@
 #include "base/text/text.h"
 #include "base/version.h"
 #include "crm-config/site/host/parts.h"
+#include "vm/disks/volume.h"
 #include "vm/running/arrival.h"
+#include "vm/running/dirty_layer.h"
 #include "vm/running/live.h"
 #include "vm/files/memory.h"
 #include "vm/running/qemu_proc.h"
@@ -88,6 +90,13 @@ static const char *own_obstacle(const struct ready_resource *r, const struct vm_
 		return "its resource has the parameter config; " VT_GUIDE
 		       "BY-HAND.md says where the definition belongs";
 	return live->obstacle;
+}
+
+static int check_images(const struct round *r, const struct vt_unitconf *u, struct vt_fail *fail)
+{
+	const char *data = VT_WORD("%s/data", u->store);
+	return vm_check_no_dirty_layer(u->name, u->domain,
+				       vt_disks_with_volumes(r->conn, u->directory, data), fail);
 }
 
 int ready_print_obstacle(const char *host, const char *file)
@@ -172,6 +181,7 @@ static void judge(struct round *r, unsigned unit)
 	struct vt_ready_live *out = &r->out[unit].live;
 	struct vm_live live;
 	struct vt_kv worker;
+	struct vt_fail fail = {.code = 0};
 	char *status = vm_status_read(r->site->unit[unit].domain);
 	bool runs = vm_live_judge(status ? status : "", &live);
 	const char *obstacle = own_obstacle(&r->site->resource[unit], &live);
@@ -185,6 +195,8 @@ static void judge(struct round *r, unsigned unit)
 			 VT_SHELL("vmtwin-config", "apply", "--live", r->site->unit[unit].name));
 	} else if (obstacle) {
 		snprintf(out->obstacle, sizeof out->obstacle, "%s", obstacle);
+	} else if (runs && check_images(r, &r->site->unit[unit], &fail) < 0) {
+		snprintf(out->obstacle, sizeof out->obstacle, "%.479s", fail.text);
 	} else if (runs && could_leave(r->site->unit[unit].name, &worker)) {
 		estimate(r, unit, &worker);
 		ask_peer(r, unit, status);

@@ -25,6 +25,7 @@
 #include "ra/vm/history/history.h"
 #include "vm/disks/spare.h"
 #include "ra/vm/definition/settle.h"
+#include "ra/vm/storage/dirty.h"
 #include "ra/vm/storage/states.h"
 #include "ra/vm/storage/tpm.h"
 #include "ra/vm/storage/unmirrored.h"
@@ -35,6 +36,7 @@
 struct reports {
 	struct vm_report definition, tpm, history[VM_KINDS];
 	char unmirrored[VM_DISK_NAME];
+	struct vt_conditions conditions;
 	struct vm_states states;
 	enum vm_followed followed;
 };
@@ -114,6 +116,7 @@ static void run_child(const struct vm *vm, struct reports *reports, int fd)
 	char *texts = receive(fd, &end);
 	if (texts)
 		save(vm, kept, reports, texts, end);
+	vm_dirty_watch(vm, &reports->conditions);
 	_exit(0);
 }
 
@@ -228,9 +231,11 @@ void vm_follow(struct vm *vm, virDomainPtr dom, int limit_ms)
 	struct reports *reports = vt_child_memory(sizeof *reports);
 	if (reports) {
 		reports->states = vm->states;
+		reports->conditions = vm->conditions;
 		follow_in_child(vm, dom, reports, vt_ms_until(end_ns));
 		memcpy(vm->unmirrored, reports->unmirrored, sizeof vm->unmirrored);
 		vm->states = reports->states;
+		vm->conditions = reports->conditions;
 		vm->followed = reports->followed;
 		munmap(reports, sizeof *reports);
 	}

@@ -93,17 +93,23 @@ static void follow(struct vm *vm, virDomainPtr dom)
 	close(handle);
 }
 
-/* Nothing is restarted for a disk that is not mirrored, but Pacemaker and `vmtwin status` show
- * it. */
+/*
+ * Nothing is restarted for a disk that is not mirrored or has a dirty image, but Pacemaker and
+ * `vmtwin status` show it.
+ */
 static enum ocf_code monitor_running(struct vm *vm, virDomainPtr dom)
 {
 	vm_quiesce_clean_up(vm->unit, dom);
 	follow(vm, dom);
-	if (!vm->unmirrored[0])
-		return OCF_SUCCESS;
-	return ocf_fail(OCF_DEGRADED,
-			"disk %s is not mirrored; the command that helps is in: vmtwin log %s",
-			vm->unmirrored, vm->unit);
+	if (vm->unmirrored[0])
+		return ocf_fail(OCF_DEGRADED,
+				"disk %s is not mirrored; the command that helps is in: vmtwin log "
+				"%s",
+				vm->unmirrored, vm->unit);
+	if (vm->conditions.detail[VT_DIRTY][0] || vm->conditions.detail[VT_DIRTY_FOR_PERSON][0])
+		return ocf_fail(OCF_DEGRADED,
+				"a crash has left an image dirty; see: vmtwin status %s", vm->unit);
+	return OCF_SUCCESS;
 }
 
 /* The pause is intended, so nothing is restarted, but Pacemaker and `vmtwin status` show it. */

@@ -28,6 +28,7 @@
 #include "ra/vm/start/pause.h"
 #include "ra/vm/start/refuse.h"
 #include "ra/vm/definition/settle.h"
+#include "ra/vm/storage/dirty.h"
 #include "ra/vm/storage/states.h"
 #include "ra/vm/storage/tpm.h"
 #include "ra/vm/storage/volumes.h"
@@ -343,6 +344,7 @@ enum ocf_code vm_start(struct ocf_run *run, struct guard_note *note, void *arg)
 		code = vm_tpm_bind(vm, dom);
 	if (code != OCF_SUCCESS)
 		return code;
+	vm_dirty_before_start(vm, dom);
 	vm->starting = true;
 	if (vm->directory[0])
 		unlink(VT_WORD("%s/" VM_RESTORED, vm->directory));

@@ -17,8 +17,10 @@ enum vt_condition {
 	VT_PAUSED,   /* how: "paused by a user" */
 	/* How it sleeps, worded as for VT_PAUSED. */
 	VT_ASLEEP,
-	VT_UNWATCHED,  /* the URI at which libvirt does not answer */
-	VT_UNMIRRORED, /* the disk */
+	VT_UNWATCHED,	     /* the URI at which libvirt does not answer */
+	VT_UNMIRRORED,	     /* the disk */
+	VT_DIRTY,	     /* the image, which a crash has left dirty */
+	VT_DIRTY_FOR_PERSON, /* the same, if vmtwin does not repair it */
 	VT_CONDITIONS
 };
 

@@ -13,6 +13,7 @@
 #include "base/text/shell.h"
 #include "vm/disks/disks.h"
 #include "vm/disks/volume.h"
+#include "vm/running/dirty_layer.h"
 #include "commands/job/copy_disk.h"
 #include "commands/job/room.h"
 #include "commands/job/rules.h"
@@ -251,6 +252,13 @@ static struct copy_disk copy_of(const struct vm_at_hand *v, const struct adopt_d
 				  .format = format};
 }
 
+static bool has_dirty_layer(const struct vm_at_hand *v)
+{
+	struct vt_fail ignored = {0};
+	return vm_check_no_dirty_layer(v->job->subject, v->live.name,
+				       vt_disks_with_volumes(v->vm.conn, "", ""), &ignored) < 0;
+}
+
 /*
  * Returns why the disk cannot be copied live: QEMU copies only what the guest sees now. Returns
  * NULL if it can, and then *bytes is the size of the copy.
@@ -265,6 +273,8 @@ static const char *why_not_live(struct vm_at_hand *v, const struct adopt_disk *d
 		return "the running VM does not write to it";
 	if ((!qcow2 && strcmp(c.format, "raw") != 0) || live->encrypted || live->image.sliced)
 		return "it is not a plain image of raw or qcow2";
+	if (has_dirty_layer(v))
+		return "a crash has left an image dirty, and a live copy would end its QEMU";
 	if (virDomainSnapshotNum(c.dom, 0) != 0 ||
 	    virDomainListAllCheckpoints(c.dom, NULL, 0) > 0 ||
 	    (qcow2 && (job_read(v->job, JOB_CALL_MS,

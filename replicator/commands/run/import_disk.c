@@ -10,6 +10,7 @@
 #include "vm/disks/layers.h"
 #include "vm/disks/disks.h"
 #include "vm/definition/tuning.h"
+#include "vm/running/dirty_layer.h"
 #include "vm/running/domain.h"
 #include "commands/run/disks.h"
 #include "commands/job/room.h"
@@ -83,6 +84,10 @@ static enum exit_code copy_in(struct disks *d, struct import_disk *disk, bool li
 				       .format = disk->format,
 				       .shallow = shallow,
 				       .begun = live && disk->copy[0]};
+	struct vt_fail fail = {0};
+	if (live && vm_check_no_dirty_layer(d->conf.name, d->conf.domain,
+					    disks_walk(d, &d->live).where, &fail) < 0)
+		return job_fail(&d->job, "%s", fail.text);
 	if (!copy.begun) {
 		char what[80];
 		uint64_t bytes = copy_disk_bytes(&d->job, &copy, live);

@@ -16,6 +16,7 @@
 #include "commands/job/room.h"
 #include "commands/snapshot/snapshot.h"
 #include "vm/disks/dependents.h"
+#include "vm/disks/dirty.h"
 #include "vm/disks/disks.h"
 #include "vm/running/quiesce.h"
 #include "vm/unit/apparmor.h"
@@ -92,11 +93,30 @@ static uint64_t growth_of_base(const struct vt_layer *overlay)
 	return MIN(written, full - allocated);
 }
 
+/* Returns true for an image into which an overlay is to be merged. */
+static bool is_below_overlay(const struct vt_layer *l)
+{
+	return l->depth == 1 && snapshot_is_overlay(l->disk->image.file);
+}
+
+/* A commit that an interrupted run began has marked its base itself. */
+static enum exit_code check_base(const struct disks *d, const struct vt_layer *base)
+{
+	char advice[VM_DIRTY_ADVICE];
+	enum vm_dirt dirt = vm_dirt_of(base, base->disk->mirror.node != NULL);
+	if (dirt == VM_CLEAN)
+		return EX_DONE;
+	return job_fail(&d->job, "a crash has left %s dirty, so a merge would destroy data; %s",
+			base->path, vm_dirty_advice(dirt, d->conf.name, base->path, advice));
+}
+
 static enum exit_code check_vm(struct disks *d)
 {
 	uint64_t bytes = 0;
 	struct vt_walk walk = disks_walk(d, &d->live);
 	for (const struct vt_layer *l; (l = vt_layers_next(&walk));) {
+		if (is_below_overlay(l) && check_base(d, l) != EX_DONE)
+			return EX_FAILED;
 		if (!snapshot_is_overlay(l->path))
 			continue;
 		if (snapshot_check_no_libvirt_snapshots(&d->job, &d->conf, d->conf.directory) !=

@@ -25,6 +25,7 @@
 #include "vm/disks/dependents.h"
 #include "vm/disks/disks.h"
 #include "vm/files/file.h"
+#include "vm/files/seal.h"
 #include "vm/definition/genid.h"
 #include "vm/disks/next_start.h"
 #include "vm/running/qemu_proc.h"
@@ -134,7 +135,7 @@ static enum exit_code check_images(struct revert *r, const struct def_vm *presen
 	for (const struct vt_layer *l; (l = vt_layers_next(&walk));) {
 		if (!is_lasting_top(l))
 			continue;
-		if (l->place != VT_IN_UNIT || stat(l->path, &st) != 0)
+		if (l->place != VT_IN_UNIT || vm_stat_unsealed(l->path, &st) != 0)
 			return job_fail(&r->job, "the snapshot needs %s, which is not in the unit",
 					l->name);
 		if (is_top_image(r, present, l->path) ||

@@ -320,6 +320,26 @@ static enum alarm_answer not_ready(struct alarm_case *c)
 	return answer;
 }
 
+/* The images of a VM that is off are not watched, and its start may repair them. */
+static enum alarm_answer dirty(struct alarm_case *c)
+{
+	const struct status_vm *vm = &c->unit->vm;
+	for (const struct status_condition *k = vm->condition; k < vm->condition + vm->conditions;
+	     k++) {
+		if (k->name != vt_condition_names[VT_DIRTY] &&
+		    k->name != vt_condition_names[VT_DIRTY_FOR_PERSON])
+			continue;
+		blame(c, k->host, k->command, ALARM_QUICK);
+		alarm_append_text(&c->event, "%s has needed a repair since %s: %s.", c->unit->name,
+				  c->since, k->text);
+		return ALARM_YES;
+	}
+	if (vm->state != VT_VM_RUNNING || vm->cause_unreported)
+		return ALARM_UNKNOWN;
+	alarm_append_text(&c->event, "%s has no dirty image any more.", c->unit->name);
+	return ALARM_NO;
+}
+
 /* ---- the hosts ------------------------------------------------------------------------------- */
 
 /* Readiness reports a fencing problem for each unit, but it is one alarm for the whole site. */
@@ -449,6 +469,7 @@ enum alarm_answer alarm_evaluate_cause(enum alarm_cause cause, struct alarm_case
 	    [ALARM_NOT_READY] = not_ready,
 	    [ALARM_BACKUP] = alarm_backup_missing,
 	    [ALARM_DRILL] = alarm_drill_failed,
+	    [ALARM_DIRTY] = dirty,
 	    [ALARM_FENCING] = fencing,
 	    [ALARM_REPOSITORY] = alarm_repository_problem,
 	    [ALARM_UPDATE] = update,

@@ -20,6 +20,7 @@ const struct alarm_cause_names alarm_cause[ALARM_CAUSES] = {
     [ALARM_NOT_READY] = {"not-ready", "not ready", 1},
     [ALARM_BACKUP] = {"backup", "no recent backup", 2},
     [ALARM_DRILL] = {"drill", "drill failed", 2},
+    [ALARM_DIRTY] = {"dirty", "an image needs a repair", 8},
     [ALARM_FENCING] = {"fencing", "fencing or witness", 1},
     [ALARM_REPOSITORY] = {"repository", "backup repository", 3},
     [ALARM_UPDATE] = {"update", "update is stuck", 6},

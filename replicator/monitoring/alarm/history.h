@@ -32,6 +32,7 @@ enum alarm_cause {
 	ALARM_NOT_READY,
 	ALARM_BACKUP,
 	ALARM_DRILL,
+	ALARM_DIRTY,
 	ALARM_FENCING,
 	ALARM_REPOSITORY,
 	ALARM_UPDATE,
@@ -52,7 +53,7 @@ enum alarm_cause {
  * The version of the list of causes; 1 is release 0.2.0, and 2 is 0.3.0. A release drops the events
  * of causes from later editions, so it neither judges, sends nor counts them.
  */
-#define ALARM_EDITION 7
+#define ALARM_EDITION 8
 
 struct alarm_cause_names {
 	const char *key, *headline;

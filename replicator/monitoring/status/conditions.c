@@ -19,8 +19,9 @@ static struct status_condition *add(struct status_conditions *all, const char *n
 }
 
 static void describe(struct status_condition *c, enum vt_condition which, const char *detail,
-		     const char *domain, const char *uuid)
+		     const struct status_unit *unit, const char *uuid)
 {
+	const char *domain = unit->domain;
 	switch (which) {
 	case VT_NO_SPACE:
 		vt_message(c->text, sizeof c->text,
@@ -56,6 +57,22 @@ static void describe(struct status_condition *c, enum vt_condition which, const 
 	case VT_UNMIRRORED: /* readiness has the command */
 		vt_message(c->text, sizeof c->text, "disk %s is not mirrored", detail);
 		break;
+	case VT_DIRTY:
+		vt_message(c->text, sizeof c->text,
+			   "a crash has left %s dirty. No data is lost, but the VM cannot merge a "
+			   "snapshot or move live until that is repaired, which restarts it",
+			   detail);
+		VT_SHELL_TO(c->command, sizeof c->command, "vmtwin", "repair-disks", unit->name);
+		break;
+	case VT_DIRTY_FOR_PERSON:
+		vt_message(c->text, sizeof c->text,
+			   "a crash has left %s dirty, and vmtwin does not repair it. No data is "
+			   "lost, but a merge into it would destroy some. Stop each VM that uses "
+			   "it, and then run `%s` on %s",
+			   detail,
+			   VT_SHELL("qemu-img", "check", "-r", "all", "-f", "qcow2", detail),
+			   c->host);
+		break;
 	case VT_CONDITIONS:
 		break;
 	}
@@ -86,7 +103,7 @@ static bool add_degraded(struct status_conditions *all, const struct status_unit
 			continue;
 		struct status_condition *c = add(all, vt_condition_names[i], "", "");
 		c->host = h->name;
-		describe(c, i, h->conditions.detail[i], unit->domain, h->vm_uuid);
+		describe(c, i, h->conditions.detail[i], unit, h->vm_uuid);
 		if (i == VT_NO_SPACE)
 			offer_restart(c, unit, h);
 		if (h->gone)

@@ -134,9 +134,10 @@ static void take_file(const struct vt_disks *w, const char *name, struct vt_step
 		s->layer.error = errno;
 		return;
 	}
-	int rc = vt_image_names(fd, &s->names);
+	int rc = vt_image_names(fd, &s->layer.head, &s->names);
 	close(fd);
-	s->layer.error = -rc;
+	s->layer.qcow2 = rc > 0;
+	s->layer.error = rc < 0 ? -rc : 0;
 }
 
 static void take_volume(const struct vt_disks *w, struct vt_step *s)

@@ -29,6 +29,8 @@ struct vt_layer {
 	unsigned depth; /* 0: the guest writes here; else it is a backing file */
 	bool data_file; /* the external data file of the image of that depth */
 	bool copy;	/* a block job copies the disk here, and may switch to it */
+	bool qcow2;	/* it is such an image, and `head` has its header */
+	struct vt_image head;
 	/*
 	 * The errno of accessing path. It is 0 if the file exists or there is no path, and
 	 * ETIMEDOUT if the file is on a share that does not answer.

@@ -11,6 +11,7 @@
 #include <unistd.h>
 
 #include "vm/files/file.h"
+#include "vm/files/seal.h"
 #include "vm/disks/layers.h"
 
 /* The disk reads the heads of so many files at a time: there may be a hundred thousand, and a start
@@ -107,8 +108,8 @@ static int inspect_image(const struct search *s, int fd, const char *file)
 	struct vt_image head;
 	struct stat st, base_st;
 	int rc = vt_image_read(fd, &head, name);
-	if (rc > 0 && fstat(fd, &st) != 0)
-		rc = -errno;
+	if (rc > 0 && name[0] && vm_stat_unsealed(file, &st) != 0)
+		rc = errno == ENOENT ? 0 : -errno;
 	close(fd);
 	if (rc < 0)
 		return vt_fail(s->fail, rc, "can't read %s: %s", file, strerror(-rc));
@@ -116,7 +117,7 @@ static int inspect_image(const struct search *s, int fd, const char *file)
 	if (rc == 0 || !name[0] || !vt_path_resolve_backing(path, name, base))
 		return 0;
 	move_path(base, s->directory, s->at, base_file, sizeof base_file);
-	if (vt_path_hangs(base_file) || stat(base_file, &base_st) != 0)
+	if (vt_path_hangs(base_file) || vm_stat_unsealed(base_file, &base_st) != 0)
 		return 0;
 	return add(s, path, base_file, &st, &base_st, head.data_file);
 }

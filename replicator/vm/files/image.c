@@ -9,8 +9,11 @@
 #include <unistd.h>
 
 #define QCOW2_MAGIC 0x514649fbu /* "QFI", 0xfb */
-#define DATA_FILE 4u		/* incompatible feature of version 3: the data is in another file */
-#define EXTENDED_L2 16u		/* another one: entries have 16 bytes, not 8 */
+/* Incompatible features of version 3. */
+#define DIRTY 1u
+#define CORRUPT 2u
+#define DATA_FILE 4u
+#define EXTENDED_L2 16u /* entries have 16 bytes, not 8 */
 #define VERSION_2_HEAD 72
 #define EXTENSION_FORMAT 0xe2792acau
 #define EXTENSION_DATA_FILE 0x44415441u
@@ -106,6 +109,9 @@ bool vt_image_parse(const uint8_t head[VT_IMAGE_HEAD], struct vt_image *out)
 	uint64_t bits = big_endian(head + 20, 4), size = big_endian(head + 24, 8);
 	out->disk_bytes = size;
 	out->data_file = features & DATA_FILE;
+	out->dirty = features & DIRTY;
+	out->corrupt = features & CORRUPT;
+	out->encrypted = big_endian(head + 32, 4) != 0;
 	if (bits >= 9 && bits <= 21 && size <= INT64_MAX) {
 		out->cluster = 1ull << bits;
 		uint64_t covered = out->cluster * out->cluster / (features & EXTENDED_L2 ? 16 : 8);
@@ -114,6 +120,18 @@ bool vt_image_parse(const uint8_t head[VT_IMAGE_HEAD], struct vt_image *out)
 	if (out->offset < 20 || out->len >= VT_PATH_MAX)
 		out->len = 0;
 	return true;
+}
+
+void vt_image_blank(uint8_t head[VT_IMAGE_SECTOR])
+{
+	uint64_t len = big_endian(head + 4, 4) > 2 ? big_endian(head + 100, 4) : VERSION_2_HEAD;
+	memset(head + 8, 0, 12);  /* the backing file */
+	memset(head + 32, 0, 4);  /* the encryption */
+	memset(head + 60, 0, 12); /* the snapshots */
+	head[79] &= (uint8_t) ~(DIRTY | DATA_FILE);
+	memset(head + 88, 0, 8); /* the features that depend on an extension, such as bitmaps */
+	if (len < VT_IMAGE_SECTOR)
+		memset(head + len, 0, VT_IMAGE_SECTOR - len); /* the extensions */
 }
 
 int vt_image_read(int fd, struct vt_image *out, char name[VT_PATH_MAX])
@@ -144,18 +162,14 @@ static int read_text(int fd, uint64_t offset, uint64_t len, char *out, size_t ca
 	return n < 0 ? -errno : 0;
 }
 
-int vt_image_names(int fd, struct vt_image_names *out)
+/* Reads the names in the header's extensions. Returns 0 or a negative errno. */
+static int read_extensions(int fd, const struct vt_image *image, struct vt_image_names *out)
 {
 	uint8_t head[VT_IMAGE_HEAD + 24] = {0}, word[8];
-	struct vt_image image = {.len = 0};
-	*out = (struct vt_image_names){.backing = ""};
-	int rc = vt_image_read(fd, &image, out->backing);
-	if (rc <= 0)
-		return rc;
 	if (pread(fd, head, sizeof head, 0) < 0)
 		return -errno;
 	uint64_t at = big_endian(head + 4, 4) > 2 ? big_endian(head + 100, 4) : VERSION_2_HEAD;
-	rc = 0;
+	int rc = 0;
 	for (unsigned i = 0; i < EXTENSIONS_MAX && rc == 0; i++) {
 		ssize_t n = pread(fd, word, sizeof word, (off_t)at);
 		if (n != sizeof word || big_endian(word, 4) == 0)
@@ -165,11 +179,21 @@ int vt_image_names(int fd, struct vt_image_names *out)
 		if (type == EXTENSION_FORMAT)
 			rc =
 			    read_text(fd, at, len, out->backing_format, sizeof out->backing_format);
-		else if (type == EXTENSION_DATA_FILE && image.data_file)
+		else if (type == EXTENSION_DATA_FILE && image->data_file)
 			rc = read_text(fd, at, len, out->data_file, sizeof out->data_file);
 		at += (len + 7) / 8 * 8;
 	}
 	return rc;
+}
+
+int vt_image_names(int fd, struct vt_image *image, struct vt_image_names *out)
+{
+	*out = (struct vt_image_names){.backing = ""};
+	int rc = vt_image_read(fd, image, out->backing);
+	if (rc <= 0)
+		return rc;
+	rc = read_extensions(fd, image, out);
+	return rc < 0 ? rc : 1;
 }
 
 int vt_image_disk_bytes(const char *path, const char *format, uint64_t *bytes)

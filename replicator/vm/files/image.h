@@ -10,6 +10,7 @@
 #include "base/conf/unitconf.h"
 
 #define VT_IMAGE_HEAD 80 /* bytes of a file's header that are read */
+#define VT_IMAGE_SECTOR 512
 
 /* Returns true if path begins with dir and a '/', and has no "/../" after dir. Reads no file. */
 bool vt_path_inside(const char *path, const char *dir);
@@ -21,9 +22,12 @@ bool vt_path_inside(const char *path, const char *dir);
 bool vt_path_resolve_backing(const char *path, const char *name, char out[VT_PATH_MAX]);
 
 struct vt_image {
-	uint64_t offset;       /* of the backing file's name in the file */
-	uint32_t len;	       /* of that name; 0: it has none */
-	bool data_file;	       /* its data is in yet another file */
+	uint64_t offset; /* of the backing file's name in the file */
+	uint32_t len;	 /* of that name; 0: it has none */
+	bool data_file;	 /* its data is in yet another file */
+	bool dirty;	 /* its reference counts may be wrong: see vm/disks/dirty.h */
+	bool corrupt;	 /* QEMU has found damage, and opens it only for reading */
+	bool encrypted;
 	uint64_t disk_bytes;   /* as the guest sees it */
 	uint64_t cluster, map; /* bytes of one, and of its L2 tables; 0: the head is damaged */
 };
@@ -40,6 +44,12 @@ bool vt_image_parse(const uint8_t head[VT_IMAGE_HEAD], struct vt_image *out);
  */
 int vt_image_read(int fd, struct vt_image *out, char name[VT_PATH_MAX]);
 
+/*
+ * Turns the first sector of a qcow2 image into that of an empty image with the same size and
+ * features. That one is clean and not encrypted, and names no snapshot or other file.
+ */
+void vt_image_blank(uint8_t head[VT_IMAGE_SECTOR]);
+
 /* Finds the size of the disk in an image of the format "qcow2", "raw" or "" (raw). Returns 0, or
  * negative errno. */
 int vt_image_disk_bytes(const char *path, const char *format, uint64_t *bytes);
@@ -49,10 +59,7 @@ struct vt_image_names {
 	char backing[VT_PATH_MAX], backing_format[16];
 	char data_file[VT_PATH_MAX];
 };
-/*
- * Reads the names of an image's backing file, backing format and data file into *out. Returns 0,
- * also for a file that is no qcow2 image, or a negative errno.
- */
-int vt_image_names(int fd, struct vt_image_names *out);
+/* Works like vt_image_read, but reads all names. */
+int vt_image_names(int fd, struct vt_image *image, struct vt_image_names *out);
 
 #endif

@@ -129,6 +129,7 @@ static void a_job_is_begun_only_for_the_hosts_of_its_unit(void **state)
 	    "add-disk\n--\nvm1\n1G",
 	    "import-disk\n--\nvm1\nvdb",
 	    "tune-disks\n--\nvm1",
+	    "repair-disks\n--\nvm1",
 	    "grow-disk\n--\nvm1\nvda\n1G",
 	    "snapshot\n--delete\n--\nvm1",
 	    "revert\n--yes\n--\nvm1",

@@ -255,6 +255,27 @@ static void an_older_host_may_have_paused_it(void **state)
 	told_only("vm1 has been degraded on host1 since");
 }
 
+static void a_dirty_image_alarms_until_the_vm_runs_without_it(void **state)
+{
+	const struct status_condition dirty = {.name = vt_condition_names[VT_DIRTY],
+					       .host = "host1",
+					       .text = "it is dirty",
+					       .command = "vmtwin repair-disks vm1"};
+	(void)state;
+	begin(1);
+	set_vm(list.unit, "running", THERE, VT_ORANGE);
+	list.unit->vm.condition = &dirty;
+	list.unit->vm.conditions = 1;
+	pass(HOUR);
+	told_only(": it is dirty.\nRun on host1:\n    vmtwin repair-disks vm1\n");
+	set_vm(list.unit, "off", THERE, VT_ORANGE);
+	pass(2 * MINUTE);
+	nothing_told();
+	runs_on(list.unit, THERE);
+	pass(2 * MINUTE);
+	told_only("vm1 has no dirty image any more");
+}
+
 static void flapping_is_damped(void **state)
 {
 	(void)state;
@@ -583,6 +604,7 @@ int main(void)
 	    cmocka_unit_test(a_resync_stalls),
 	    cmocka_unit_test(writes_are_held),
 	    cmocka_unit_test(an_older_host_may_have_paused_it),
+	    cmocka_unit_test(a_dirty_image_alarms_until_the_vm_runs_without_it),
 	    cmocka_unit_test(flapping_is_damped),
 	    cmocka_unit_test(late_messages_keep_their_order),
 	    cmocka_unit_test(space_has_two_limits),

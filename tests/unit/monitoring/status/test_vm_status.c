@@ -99,6 +99,17 @@ static void a_full_host_offers_the_other_one(void **state)
 	assert_int_equal(status_colour_shown(unit, 0), VT_GREEN);
 }
 
+static void a_dirty_image_has_a_way_out(void **state)
+{
+	(void)state;
+	degrade("a crash has left an image dirty");
+	see("vm-dirty=/srv/vm1/base;");
+	assert_int_equal(unit->vm.state, VT_VM_RUNNING);
+	assert_string_equal(unit->vm.command, "vmtwin repair-disks vm1");
+	see("vm-dirty-manual=/srv/my base;");
+	assert_true(is_shown("run `qemu-img check -r all -f qcow2 '/srv/my base'` on host2"));
+}
+
 static void a_vm_may_run_past_the_cluster(void **state)
 {
 	(void)state;
@@ -276,6 +287,7 @@ int main(void)
 	    cmocka_unit_test_setup(the_worst_condition_is_first, well),
 	    cmocka_unit_test_setup(a_half_restored_vm_is_not_to_be_started, well),
 	    cmocka_unit_test_setup(a_full_host_offers_the_other_one, well),
+	    cmocka_unit_test_setup(a_dirty_image_has_a_way_out, well),
 	    cmocka_unit_test_setup(a_vm_may_run_past_the_cluster, well),
 	    cmocka_unit_test_setup(unprotected_vms_are_named, well),
 	    cmocka_unit_test_setup(the_table_is_the_same_on_both_hosts, well),

@@ -11,13 +11,6 @@
 
 static struct vt_fail why;
 
-static bool holds(const char *script)
-{
-	char all[2048];
-	snprintf(all, sizeof all, "set -e; cd @; %s", script);
-	return system(expand(all)) == 0; /* NOLINT(cert-env33-c) */
-}
-
 static void make_overlay(const char *image, const char *format, char overlay[VT_PATH_MAX])
 {
 	struct vt_layer layer = {.target = "vda", .format = format};
@@ -36,16 +29,16 @@ static void an_overlay_has_the_size_and_format_of_its_base(void **state)
 {
 	char overlay[VT_PATH_MAX], base[VT_PATH_MAX];
 	(void)state;
-	assert_true(holds("cp sub/disk ./b:raw; truncate -s 5M ./b:raw"));
+	assert_true(scratch_holds("cp sub/disk ./b:raw; truncate -s 5M ./b:raw"));
 	make_overlay("b:raw", "raw", overlay); /* the guest has written the head of an image */
 	assert_true(snapshot_is_overlay(overlay) && snapshot_base_of(overlay, base));
 	assert_string_equal(base, expand("@/b:raw"));
-	assert_true(
-	    holds("qemu-img info --backing-chain vmtwin-snapshot-* >info;"
-		  "test $(grep -c 'size: 5 MiB (' info) = 2; grep -q 'file format: raw' info;"
-		  "test ! -e unused; qemu-img rebase -b '' vmtwin-snapshot-*"));
+	assert_true(scratch_holds(
+	    "qemu-img info --backing-chain vmtwin-snapshot-* >info;"
+	    "test $(grep -c 'size: 5 MiB (' info) = 2; grep -q 'file format: raw' info;"
+	    "test ! -e unused; qemu-img rebase -b '' vmtwin-snapshot-*"));
 	assert_false(snapshot_is_overlay(overlay)); /* as after virsh blockpull */
-	assert_true(holds("rm vmtwin-snapshot-*"));
+	assert_true(scratch_holds("rm vmtwin-snapshot-*"));
 }
 
 /* The host may fail before the VM uses it. */
@@ -55,7 +48,7 @@ static void a_new_overlay_does_not_keep_the_vm_from_starting(void **state)
 	struct vm_images *all = NULL;
 	(void)state;
 	make_overlay("sub/disk", "qcow2", overlay);
-	assert_true(holds("touch -d '1 minute' sub/disk"));
+	assert_true(scratch_holds("touch -d '1 minute' sub/disk"));
 	assert_int_equal(vm_images_find(top, top, &all, &why), 0);
 	snprintf(image, sizeof image, "%s/sub/disk", top);
 	assert_int_equal(vm_images_choose(all, image, next, &why), VM_IMAGE_NEWER);
@@ -69,13 +62,13 @@ static void only_a_whole_one_has_a_time(void **state)
 	(void)state;
 	struct vt_snapshot seen = snapshot_inspect(top);
 	assert_false(vt_snapshot_exists(&seen));
-	assert_true(holds("mkdir " SNAPSHOT_UNFINISHED_DIR "; echo 1000 >" SNAPSHOT_UNFINISHED_DIR
-			  "/time"));
+	assert_true(scratch_holds("mkdir " SNAPSHOT_UNFINISHED_DIR
+				  "; echo 1000 >" SNAPSHOT_UNFINISHED_DIR "/time"));
 	seen = snapshot_inspect(top);
 	assert_true(seen.unfinished && seen.time == 0 && seen.bytes > 0);
 	assert_non_null(
 	    strstr(vt_snapshot_text(&seen, "vm1", 0, text), "`vmtwin snapshot vm1 --delete`"));
-	assert_true(holds("mv " SNAPSHOT_UNFINISHED_DIR " " SNAPSHOT_DIR));
+	assert_true(scratch_holds("mv " SNAPSHOT_UNFINISHED_DIR " " SNAPSHOT_DIR));
 	seen = snapshot_inspect(top);
 	assert_true(!seen.unfinished && seen.time == 1000);
 	assert_false(vt_snapshot_is_old(&seen, 1000 + 3 * DAY_S - 1));
@@ -91,14 +84,15 @@ static void states_go_back_with_their_spare_copies(void **state)
 	    def_read(expand("<domain><os><nvram>@/vars.fd</nvram></os><devices><tpm>"
 			    "<backend type='emulator' version='2.0'/></tpm></devices></domain>"));
 	snprintf(folder, sizeof folder, "%s/" SNAPSHOT_DIR, top);
-	assert_true(holds("mkdir -p " SNAPSHOT_DIR " tpm/tpm2; echo early >vars.fd"));
+	assert_true(scratch_holds("mkdir -p " SNAPSHOT_DIR " tpm/tpm2; echo early >vars.fd"));
 	assert_true(snapshot_save_states(&def, top, folder, &why) < 0); /* the TPM's is missing */
-	assert_true(holds("echo early >tpm/tpm2/tpm2-00.permall"));
+	assert_true(scratch_holds("echo early >tpm/tpm2/tpm2-00.permall"));
 	assert_int_equal(snapshot_save_states(&def, top, folder, &why), 0);
-	assert_true(holds("mkdir spare; echo late | tee vars.fd spare/vars.fd "
-			  ">spare/tpm2-00.permall; rm -r tpm"));
+	assert_true(scratch_holds("mkdir spare; echo late | tee vars.fd spare/vars.fd "
+				  ">spare/tpm2-00.permall; rm -r tpm"));
 	assert_int_equal(snapshot_restore_states(&def, top, &why), 0);
-	assert_true(holds("test $(cat vars.fd tpm/tpm2/*all spare/* | grep -cx early) = 4"));
+	assert_true(
+	    scratch_holds("test $(cat vars.fd tpm/tpm2/*all spare/* | grep -cx early) = 4"));
 }
 
 int main(void)

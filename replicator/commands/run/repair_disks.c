@@ -1,0 +1,108 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* vmtwin repair-disks: repairs dirty images as a start does, but without its time limit. */
+#include <errno.h>
+#include <stdlib.h>
+
+#include "commands/job/may_stop.h"
+#include "commands/run/disks.h"
+#include "vm/disks/dirty.h"
+#include "vm/disks/next_start.h"
+#include "vm/running/dirty_layer.h"
+
+#define REPAIR_MS (12 * 3600 * 1000) /* a terabyte takes minutes on a slow disk */
+
+static enum exit_code repair_layer(struct disks *d, const struct vt_layer *l)
+{
+	char advice[VM_DIRTY_ADVICE];
+	struct vt_fail fail = {0};
+	job_print(&d->job, "repairing %s", l->path);
+	job_begin_change(&d->job);
+	if (vm_dirty_repair(l, REPAIR_MS, &fail) >= 0)
+		return EX_DONE;
+	if (fail.code == -EPERM)
+		return vt_command_error(d->job.cmd, EX_FAILED, "%s: %s is dirty, but %s; %s",
+					d->conf.name, l->path, fail.text,
+					vm_dirty_advice(VM_DIRTY_FOR_PERSON, d->conf.name, l->path,
+							advice));
+	return vt_command_error(d->job.cmd, EX_FAILED,
+				"%s: %s is not repaired, and stays read-only: %s. If you can "
+				"correct that, run this command again. Otherwise restore the VM "
+				"from a backup; see `%s`",
+				d->conf.name, l->path, fail.text,
+				VT_SHELL("vmtwin", "backup", "--list", d->conf.name));
+}
+
+/* The VM is off, and this host is its primary. */
+static enum exit_code repair_all(struct disks *d)
+{
+	struct vt_fail fail = {0};
+	struct vm_saved saved = {.intact = false};
+	char *xml = vm_next_definition(&d->conf, d->conf.directory, &saved, &fail);
+	vm_saved_free(&saved);
+	if (!xml)
+		return job_fail(&d->job, "%s", fail.text);
+	DEF_AUTO struct def_vm def = def_read(xml);
+	free(xml);
+	enum exit_code code = EX_DONE;
+	struct vt_walk walk = disks_walk(d, &def);
+	for (const struct vt_layer *l; (l = vt_layers_next(&walk));)
+		if (vm_dirt_of(l, false) != VM_CLEAN && repair_layer(d, l) != EX_DONE)
+			code = EX_FAILED;
+	if (code == EX_DONE)
+		job_print(&d->job, "no image is dirty now");
+	return code;
+}
+
+static void note_repairable(void *found, const struct vt_layer *l, enum vm_dirt dirt)
+{
+	(void)l;
+	*(bool *)found |= dirt == VM_DIRTY;
+}
+
+/* The VM is started again also if a repair fails: it can read from a dirty image. */
+static enum exit_code repair_between_stop_and_start(struct disks *d)
+{
+	struct job *job = &d->job;
+	const struct pacemaker_resource *found;
+	if (job_find_vm(job, job->subject, &d->conf, &found) != EX_DONE)
+		return EX_FAILED;
+	const struct pacemaker_resource vm = *found; /* a wait replaces the state */
+	if (job_may_stop(job, &(struct job_stop){job->subject, .starts = true}) != EX_DONE)
+		return EX_FAILED;
+	job_set_interrupt_message("the VM may stay off now; run this command again, and then "
+				  "`vmtwin start`");
+	if (job_start_or_stop_vm(job, &vm, JOB_OFF) != EX_DONE)
+		return EX_FAILED;
+	enum exit_code repaired = repair_all(d);
+	if (job_start_or_stop_vm(job, &vm, JOB_RUNS) != EX_DONE)
+		return EX_FAILED;
+	return repaired;
+}
+
+static enum exit_code repair_disks(struct disks *d)
+{
+	struct vt_fail fail = {0};
+	bool repairable = false;
+	if (!d->dom)
+		return repair_all(d);
+	const struct vt_disks where = disks_walk(d, &d->live).where;
+	vm_each_running_layer(d->conf.domain, where, note_repairable, &repairable);
+	if (repairable)
+		return repair_between_stop_and_start(d);
+	if (vm_check_no_dirty_layer(d->conf.name, d->conf.domain, where, &fail) < 0)
+		return job_fail(&d->job, "%s", fail.text);
+	job_print(&d->job, "no image is dirty");
+	return EX_DONE;
+}
+
+enum exit_code repair_disks_command(const struct vt_call *call)
+{
+	return disks_run(call, (struct disks){.also_when_off = true}, repair_disks);
+}
+
+const char repair_disks_help[] =
+    "Usage: vmtwin repair-disks UNIT\n\n"
+    "Repairs the reference counts of the qcow2 images below the VM's disks that a crash has left\n"
+    "dirty. Each start does that too, but gives up if it takes too long. If there is such an\n"
+    "image, a running VM is shut down for the repair, and then started. If the command is\n"
+    "interrupted, the VM may stay off: run it again, and then `vmtwin start`.\n\n" DISKS_EXIT_CODES;

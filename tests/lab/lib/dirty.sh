@@ -1,0 +1,30 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+# shellcheck shell=bash disable=SC2016,SC2034,SC2154 # sourced by the topics about dirty images, after test.sh
+# vm1 gets a second disk as virt-install makes it, and the tests put numbered patterns there.
+
+# shellcheck source=SCRIPTDIR/snapshot.sh
+. "$test_home/lib/snapshot.sh"
+# shellcheck source=SCRIPTDIR/live.sh
+. "$test_home/lib/live.sh"
+readonly image=$vm_dir/data.qcow2
+export VT_STEP_FINE=1
+
+# The trim is that of mkfs. Each later write allocates a cluster.
+gets_lazy_disk() {
+	on "$(vm_host)" qemu-img create -q -f qcow2 -o lazy_refcounts=on,preallocation=metadata "$image" 256M &&
+		restarts_with "s|type='raw' cache='none'/><source file='$vm_dir/data.raw'|type='qcow2' cache='none' discard='unmap'/><source file='$image'|" &&
+		on_vdb "discard 0 256M"
+}
+put() { on_vdb "write -P $1 $(($1 * 8))M 1M" && on_vdb flush; } # NUMBER
+has() { # NUMBER...
+	local host number
+	host=$(vm_host)
+	for number; do
+		on "$host" qemu-io -r -U -c "read -q -P $number $((number * 8))M 1M" "$(disk_of "$host" vdb)" || return 1
+	done
+}
+image_is_dirty() { on "$(vm_host)" qemu-img info -U "$image" --output=json | jq -e '."dirty-flag"' >/dev/null; }
+merge_is_ready() { says 0 "<mirror .*ready='yes'" virsh_on "$1" dumpxml vm1; } # HOST
+
+is_taken_over() { read_back $(($1 + 1)) 300 && becomes_green; } # READS-BEFORE
+begins_commit() { virsh_on "$(vm_host)" blockcommit vm1 vdb --active --shallow --wait; }
