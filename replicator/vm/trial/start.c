@@ -18,6 +18,7 @@
 #include "vm/running/qemu_proc.h"
 #include "vm/disks/volume.h"
 #include "vm/trial/launch.h"
+#include "vm/trial/stand_in.h"
 
 #define NAME_BYTES (sizeof VT_TRIAL_PREFIX + VT_UNIT_NAME_MAX)
 #define KILL_MS 5000
@@ -29,6 +30,7 @@ struct trial {
 	struct trial_result *result; /* in memory that the parent shares */
 	struct trial_launch launch;
 	bool partly;
+	struct vt_fail refusal; /* to open an image for writing */
 };
 
 int trial_lock(int limit_ms)
@@ -78,6 +80,9 @@ static void take_layer(struct trial *t, const struct vt_layer *l)
 	if (l->error != 0 || (!of_unit && (l->place != VT_LOCAL || !only_read)) ||
 	    stat(l->path, &st) != 0 || !S_ISREG(st.st_mode))
 		return;
+	if (vt_layer_is_top(l) && l->disk->written && !l->disk->transient)
+		trial_open_stand_in(l, t->unit->store, t->launch.user, t->launch.group,
+				    &t->refusal);
 	if (of_unit && !qemu_may_read(t, &st))
 		t->partly = true;
 	else
@@ -138,6 +143,18 @@ static void start_once(struct trial *t)
 		t->result->outcome = TRIAL_UNSURE;
 }
 
+static void try_copy(struct trial *t)
+{
+	if (t->refusal.code < 0) {
+		conclude(t, TRIAL_FAILED, t->refusal.text);
+		return;
+	}
+	start_once(t);
+	/* A failure is retried once, so that a host does not turn orange for a passing fault. */
+	if (t->result->outcome == TRIAL_FAILED)
+		start_once(t);
+}
+
 static void run_child(struct trial *t, const char *xml)
 {
 	DEF_AUTO struct def_vm real = def_read(xml);
@@ -146,12 +163,8 @@ static void run_child(struct trial *t, const char *xml)
 		return;
 	}
 	t->launch.how = (struct trial_copy){.name = t->name, .directory = t->unit->directory};
-	bool made = trial_connect(&t->launch) && make_copy(t, &real);
-	if (made)
-		start_once(t);
-	/* A failure is retried once, so that a host does not turn orange for a passing fault. */
-	if (made && t->result->outcome == TRIAL_FAILED)
-		start_once(t);
+	if (trial_connect(&t->launch) && make_copy(t, &real))
+		try_copy(t);
 	trial_disconnect(&t->launch);
 }
 
