@@ -14,7 +14,9 @@
 #include "base/report/moving.h"
 #include "base/report/stopping.h"
 #include "base/text/advice.h"
+#include "vm/disks/volume.h"
 #include "vm/running/arrival.h"
+#include "vm/running/dirty_layer.h"
 #include "vm/running/quiesce.h"
 #include "vm/running/qemu_proc.h"
 #include "cluster/errand/ask.h"
@@ -74,6 +76,10 @@ static int check_vm(struct vm *vm, struct vm_live *live, struct vt_fail *fail)
 		return vt_fail(fail, -EBUSY, "it is %s", what);
 	if (live->obstacle)
 		return vt_fail(fail, -ENOTSUP, "%s", live->obstacle);
+	const struct vt_disks where =
+	    vt_disks_with_volumes(vm->conn, vm->directory, vm_files_at(vm));
+	if (vm_check_no_dirty_layer(vm->unit, vm->domain, where, fail) < 0)
+		return fail->code;
 	if (vm_tpm_is_elsewhere(dom))
 		return vt_fail(fail, -ENOTSUP,
 			       "the state of its TPM is mirrored only from its next start on");
