@@ -215,6 +215,11 @@ examples.
 	backup by NBD if the disk has an I/O thread. An *io* that you have set stays, so io='threads' keeps a disk as it is. The settings take effect
 	at the VM's next start.
 
+*repair-disks* _UNIT_
+	Repairs the reference counts of the qcow2 images below the VM's disks that a crash has left dirty. Each start does that too, but gives up
+	if it takes too long. If there is such an image, a running VM is shut down for the repair and then started. Otherwise nothing changes. An
+	image that only a person may repair is named with the command for that. See /usr/share/doc/vmtwin/docs/guide/SNAPSHOTS.md.
+
 *snapshot* _UNIT_
 	Saves the present state of the running VM's disks, definition, NVRAM and TPM. From then on, the guest writes to an overlay on each image.
 	During the switch to the overlays the guest is suspended, and its file systems are frozen if it has an agent. If the command is killed at
