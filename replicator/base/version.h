@@ -3,7 +3,7 @@
 #ifndef VMTWIN_BASE_VERSION_H
 #define VMTWIN_BASE_VERSION_H
 
-#define VT_VERSION "0.5.0"
+#define VT_VERSION "0.6.0"
 
 /* Where this release's guide is installed, for messages that name one of its pages. */
 #define VT_GUIDE "/usr/share/doc/vmtwin/docs/guide/"

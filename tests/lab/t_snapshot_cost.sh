@@ -57,5 +57,18 @@ for ((round = 1; round <= rounds; round++)); do
 	need "64 MiB are written" on_vdb "write -P 2 0 64M"
 	guest_waits "vmtwin snapshot --delete" job host1 snapshot vm1 --delete
 done
+
+# A commit into a trimmed image allocates clusters, which marks it dirty.
+for ((round = 1; round <= rounds; round++)); do
+	reads=$(founds)
+	need "the image is trimmed" on_vdb "discard 0 64M"
+	need "a snapshot" job host1 snapshot vm1
+	need "64 MiB are written" on_vdb "write -P 3 0 64M"
+	need "a commit" virsh_on host1 blockcommit vm1 vdb --active --shallow --wait
+	need "QEMU dies" eval 'on host1 crm_resource --cleanup --resource vm1 && settled host1 && qemu_dies host1'
+	need "the VM is restarted" read_back $((reads + 1)) 300
+	figure "$(quiet_on host1 grep -o "$large dirty.*" /var/log/vmtwin/vm1.log | tail -n 1)"
+	need "the snapshot is deleted" eval 'becomes_green && job host1 snapshot vm1 --delete'
+done
 need "another snapshot" job host1 snapshot vm1
 timed "vmtwin revert, until QEMU runs" job host1 revert vm1 --yes

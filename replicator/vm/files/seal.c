@@ -21,7 +21,9 @@ static int record(int fd, const char *name, uint64_t first, uint64_t second)
 	const struct value value = {htobe64(first), htobe64(second)};
 	if (fsetxattr(fd, name, &value, sizeof value, XATTR_CREATE) != 0 && errno != EEXIST)
 		return -errno;
-	return fsync(fd) == 0 ? 0 : -errno;
+	if (fsync(fd) != 0)
+		return -errno;
+	return 0;
 }
 
 /* What was given back must be durable before its record goes. */
