@@ -17,6 +17,7 @@ struct ready_cluster {
 	unsigned votes_left, quorum;
 	const char *witness_problem; /* "": they answer, or there are none */
 	const char *twin_problem;    /* why fence_vmtwin could not work here; "": it could */
+	bool too_old;	  /* this host's Pacemaker has a lower feature set than the peer's */
 	uint32_t twin_ms; /* what it would wait, by the leases in force; 0: go by the files */
 };
 

@@ -10,6 +10,7 @@
 #include "base/os/clock.h"
 #include "base/os/read_file.h"
 #include "base/report/pause.h"
+#include "base/report/versions.h"
 #include "base/text/xml.h"
 #include "crm-config/plan/cib/bind.h"
 #include "crm-config/plan/cib/outage.h"
@@ -208,6 +209,7 @@ static bool judge_pair(struct ready_site *site, const struct work *w, unsigned f
 	    .now = w->now,
 	    .witness_problem = witness_problem(&w->status),
 	    .twin_problem = w->twin.text,
+	    .too_old = vt_host_is_too_old(true),
 	    .twin_ms = w->twin_ms,
 	};
 	bool needed = false, explained = true;

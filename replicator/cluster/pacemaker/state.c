@@ -31,8 +31,11 @@ static bool is_true(const xmlNode *n, const char *name)
 static void read_summary(struct pacemaker_state *v, const xmlNode *summary)
 {
 	const xmlNode *options = vt_xml_child(summary, "cluster_options");
-	v->coordinator = is_true(vt_xml_child(summary, "current_dc"), "present");
-	v->quorate = is_true(vt_xml_child(summary, "current_dc"), "with_quorum");
+	const xmlNode *dc = vt_xml_child(summary, "current_dc");
+	v->coordinator = is_true(dc, "present");
+	v->quorate = is_true(dc, "with_quorum");
+	vt_xml_copy(v->leader_of_mixed, sizeof v->leader_of_mixed,
+		    is_true(dc, "mixed_version") ? vt_xml_attr(dc, "name") : "");
 	v->fencing = is_true(options, "stonith-enabled") || is_true(options, "fencing-enabled");
 	v->maintenance = is_true(options, "maintenance-mode");
 	v->stop_all = is_true(options, "stop-all-resources");

@@ -64,6 +64,8 @@ struct pacemaker_dependency {
 
 struct pacemaker_state {
 	bool coordinator; /* a DC is elected; otherwise the cluster is still starting */
+	/* The DC's name if the nodes run Pacemakers with different feature sets; otherwise "". */
+	char leader_of_mixed[PACEMAKER_NAME_MAX];
 	bool quorate, fencing, maintenance, stop_all;
 	unsigned fence_devices;
 	struct vt_update update;

@@ -141,13 +141,24 @@ static bool pacemaker_is_absent(int *known)
 	return *known;
 }
 
+/* If only the last number of its feature set is lower, a host is online, but has a stale CIB. */
+static bool is_led_by_newer(const struct status_list *list, const struct pacemaker_state *crm,
+			    int host)
+{
+	return status_is_too_old(list, host) &&
+	       strcmp(crm->leader_of_mixed, list->host[!host].name) == 0;
+}
+
 static void find_shut_out(struct status_list *list, const struct pacemaker_state *crm, int *absent)
 {
 	list->host[0].shut_out = false;
 	list->host[1].shut_out = false;
 	if (crm) {
 		const struct pacemaker_node *peer = pacemaker_node(crm, list->host[1].name);
-		list->host[1].shut_out = peer && !peer->online && status_is_too_old(list, 1);
+		bool absent_peer = peer && !peer->online;
+		list->host[0].shut_out = is_led_by_newer(list, crm, 0);
+		list->host[1].shut_out =
+		    is_led_by_newer(list, crm, 1) || (absent_peer && status_is_too_old(list, 1));
 		return;
 	}
 	/* A newer host that is gone leads no cluster. */

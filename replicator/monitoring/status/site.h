@@ -106,7 +106,7 @@ struct status_list {
 	struct {
 		const char *name; /* "": there is no unit to name it */
 		enum status_host_state state;
-		bool shut_out; /* its Pacemaker is not in the cluster, and too old to join it */
+		bool shut_out; /* its Pacemaker is too old to join the cluster as it is led now */
 		struct vt_unprotected unprotected;
 		struct status_disk disk;
 	} host[2]; /* this one, the other one */

@@ -230,10 +230,22 @@ static void a_restart_is_not_taken_for_a_ban(void **state)
 	expect(VT_READY_YES, "", "");
 }
 
+static void an_older_pacemaker_must_not_be_led_by_the_newer(void **state)
+{
+	(void)state;
+	strcpy(now.leader_of_mixed, "host1");
+	expect(VT_READY_YES, "", "");
+	cluster.too_old = true;
+	expect(VT_READY_NO, "Pacemaker on host2 is too old", "");
+	strcpy(now.leader_of_mixed, "host2");
+	expect(VT_READY_YES, "", "");
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 	    cmocka_unit_test_setup(fencing_has_to_work, well),
+	    cmocka_unit_test_setup(an_older_pacemaker_must_not_be_led_by_the_newer, well),
 	    cmocka_unit_test_setup(a_bmc_dies_with_its_host, well),
 	    cmocka_unit_test_setup(a_bmc_hides_no_trouble, well),
 	    cmocka_unit_test_setup(the_time_is_that_of_a_pulled_plug, well),
