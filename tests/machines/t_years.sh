@@ -101,7 +101,7 @@ automatic() {
 	check "$scenario: the others are installed" eval 'both_have libc6 "\.1$" && both_have iputils-ping "\.1$"'
 	check "$scenario: needrestart has restarted pcsd" are_different "$pcsd" "$(on host1 systemctl show --property=MainPID --value pcsd)"
 	check "$scenario: no daemon of the cluster was restarted" are_equal "$before" "$(daemons)"
-	check "$scenario: check says what waits" says 0 'newer versions: corosync pacemaker; run .vmtwin update' host host1 'vmtwin check; :'
+	check "$scenario: check says what waits" says 0 'newer versions: corosync .*pacemaker.*; run .vmtwin update' host host1 'vmtwin check; :'
 	settled
 	check "$scenario: the guest has stayed" same_vm
 }

@@ -42,8 +42,10 @@ static bool is_held(const char *configuration, const char *package)
 void host_updates_take(struct host_updates *updates, const char *configuration,
 		       const char *upgradable)
 {
-	static const char *const cluster[] = {"corosync", "corosync-qdevice", "pacemaker",
-					      "vmtwin"};
+	static const char *const cluster[] = {"corosync",	"corosync-qdevice",
+					      "pacemaker",	"vmtwin",
+					      "systemd",	"openvswitch-switch",
+					      "network-manager"};
 	char word[NAME_BYTES];
 	updates->unattended = true;
 	updates->reboots =
@@ -78,14 +80,15 @@ void host_check_updates(const struct host_updates *updates, struct findings *out
 	if (updates->unheld[0])
 		report_finding(out, FINDING_WARNING,
 			       "automatic updates: unattended-upgrades may upgrade %s, which "
-			       "restarts the cluster under running VMs; make sure that "
+			       "restarts the cluster or its network under running VMs; make sure "
+			       "that "
 			       "/etc/apt/apt.conf.d/51vmtwin is there, and that no later file "
 			       "clears its list",
 			       updates->unheld);
 	else
 		report_finding(out, FINDING_OK,
-			       "automatic updates: corosync, Pacemaker and vmtwin are held for "
-			       "`vmtwin update`");
+			       "automatic updates: corosync, Pacemaker, vmtwin and the network's "
+			       "services are held for `vmtwin update`");
 	if (updates->waiting[0])
 		report_finding(out, FINDING_WARNING,
 			       "automatic updates leave these packages alone, which have newer "

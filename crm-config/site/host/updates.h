@@ -11,7 +11,7 @@ struct findings;
 struct host_updates {
 	bool unattended;   /* unattended-upgrades is installed */
 	bool reboots;	   /* it reboots the host by itself */
-	char unheld[64];   /* a package of the cluster that it would upgrade; "": there is none */
+	char unheld[64];   /* a package that it must not upgrade, but would; "": none */
 	char waiting[400]; /* the packages that it leaves alone, and that have a newer version */
 	bool needrestart_unaware; /* needrestart is installed, and lacks vmtwin's rules */
 };
