@@ -23,6 +23,22 @@ bool def_cpu_leaves_on(const char *name, const void *cpu)
 	return true;
 }
 
+bool def_cpu_requires(const xmlNode *cpu, const char *name)
+{
+	const xmlNode *feature = vt_xml_find(cpu, "feature", "name", name);
+	return feature && !is_off(feature);
+}
+
+bool def_cpu_shares_sockets(const xmlNode *cpu)
+{
+	static const char *const levels[] = {"dies", "clusters", "cores", "threads"};
+	const xmlNode *topology = vt_xml_child(cpu, "topology");
+	for (size_t i = 0; i < sizeof levels / sizeof levels[0]; i++)
+		if (strtol(vt_xml_attr(topology, levels[i]), NULL, 10) > 1)
+			return true;
+	return false;
+}
+
 char *def_cpu_features(const char *cpu_xml)
 {
 	xmlDoc *doc = vt_xml_read(cpu_xml);

@@ -9,6 +9,10 @@
 const char *def_cpu_mode(const xmlNode *cpu);
 /* Returns true unless the <cpu> element cpu, an xmlNode, disables or forbids that feature. */
 bool def_cpu_leaves_on(const char *name, const void *cpu);
+/* Returns true if the <cpu> element names that feature, and has it on. */
+bool def_cpu_requires(const xmlNode *cpu, const char *name);
+/* Returns true if a socket of that <cpu> has more than one thread, in all its cores. */
+bool def_cpu_shares_sockets(const xmlNode *cpu);
 /*
  * Returns the features that the XML of a <cpu> lists as on, separated by blanks. The caller frees
  * the text. Returns NULL if cpu_xml is not XML, or if out of memory.

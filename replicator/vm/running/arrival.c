@@ -3,7 +3,7 @@
  * The needs of a running VM travel as XML of this form:
  *
  *	<needs type='kvm' emulator='/usr/bin/qemu-system-x86_64' features='fpu vme ...'
- *	       unchecked='yes'>
+ *	       unchecked='yes' ht='unlisted'>
  *	  <disk path='/srv/install.iso' bytes='1048576' domain='vm1' target='sda' drive='yes'/>
  *	  <link name='br0'/>
  *	  <network name='default'/>
@@ -19,6 +19,7 @@
 
 #include "base/text/domain.h"
 #include "base/text/shell.h"
+#include "base/text/text.h"
 #include "base/text/xml.h"
 #include "vm/running/features.h"
 #include "vm/files/image.h"
@@ -67,6 +68,8 @@ static void add_all(xmlNode *needs, virConnectPtr conn, const struct def_vm *def
 	/* libvirt checks a named model again when QEMU starts, and knows features only on x86. */
 	if (vm_cpu_is_hosts(def->cpu.mode) && strcmp(def->arch, "x86_64") == 0)
 		vt_xml_set(needs, "unchecked", "yes");
+	if (vt_word_in("x86_64 i686", def->arch))
+		vt_xml_set(needs, "ht", vm_features_ht(def->cpu.node));
 	for (const struct def_disk *disk = def->disks; disk; disk = disk->next)
 		add_disk(needs, conn, def, disk, directory);
 	for (const struct def_need *n = def->needs; n; n = n->next)
@@ -109,6 +112,15 @@ char *vm_arrival_needs(virConnectPtr conn, const char *status, const char *direc
 
 /* ---- on the other one ------------------------------------------------------------------------ */
 
+static bool refuses_ht(virConnectPtr conn, const xmlNode *needs, const char *offered)
+{
+	unsigned long qemu, libvirt;
+	const char *ht = vt_xml_attr(needs, "ht");
+	return ht[0] && conn && virConnectGetVersion(conn, &qemu) == 0 &&
+	       virConnectGetLibVersion(conn, &libvirt) == 0 &&
+	       vm_features_ht_is_refused(ht, qemu, libvirt, offered);
+}
+
 static int check_features(virConnectPtr conn, const xmlNode *needs, const char *host,
 			  struct vt_fail *fail)
 {
@@ -118,7 +130,13 @@ static int check_features(virConnectPtr conn, const xmlNode *needs, const char *
 	char *offered = vm_features_offered(&h);
 	char *lacking = vm_features_lacking(vt_xml_attr(needs, "features"), offered);
 	int rc = 0;
-	if (lacking && lacking[0])
+	if (refuses_ht(conn, needs, offered))
+		rc = vt_fail(fail, -ENOTSUP,
+			     "the QEMU of %s reports its processor's feature ht in another way, so "
+			     "libvirt refuses it; move it by a restart while the hosts' QEMUs "
+			     "differ",
+			     host);
+	else if (lacking && lacking[0])
 		rc = vt_fail(fail, -ENOTSUP,
 			     "its processor has features that %s lacks (%.120s%s); give it a CPU "
 			     "model that both hosts have",

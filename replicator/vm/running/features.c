@@ -9,6 +9,8 @@
 
 #define NAME_MAX_BYTES 64
 #define REMEMBERED 8
+#define QEMU_REPORTS_HT 10000000    /* 10.0 */
+#define LIBVIRT_IGNORES_HT 11010000 /* 11.10 */
 
 /* ---- lists ----------------------------------------------------------------------------------- */
 
@@ -68,6 +70,25 @@ char *vm_features_lacking(const char *used, const char *offered)
 	if (!used || !offered)
 		return NULL;
 	return choose(used, is_absent, offered);
+}
+
+const char *vm_features_ht(const xmlNode *cpu)
+{
+	if (!vt_xml_has(cpu, "check", "full"))
+		return "";
+	if (def_cpu_requires(cpu, "ht"))
+		return "listed";
+	return def_cpu_shares_sockets(cpu) ? "unlisted" : "";
+}
+
+bool vm_features_ht_is_refused(const char *ht, unsigned long qemu, unsigned long libvirt,
+			       const char *offered)
+{
+	if (libvirt >= LIBVIRT_IGNORES_HT)
+		return false;
+	if (qemu >= QEMU_REPORTS_HT)
+		return strcmp(ht, "unlisted") == 0;
+	return strcmp(ht, "listed") == 0 && !(offered && has(offered, "ht"));
 }
 
 /* ---- libvirt --------------------------------------------------------------------------------- */

@@ -34,4 +34,20 @@ char *vm_features_of_guest(const xmlNode *cpu, const char *offered, const char *
  */
 char *vm_features_lacking(const char *used, const char *offered);
 
+/*
+ * A guest sees the feature ht if a socket has several cores or threads, but QEMU reports that only
+ * since 10.0. libvirt refuses an arriving guest whose list of features differs from QEMU's report,
+ * and ignores ht in that only since 11.10.
+ *
+ * Returns "listed" if libvirt will demand ht for a running guest with this <cpu>, "unlisted" if the
+ * guest has it and libvirt will forbid it, or "" if it does not matter. Pure.
+ */
+const char *vm_features_ht(const xmlNode *cpu);
+/*
+ * Returns true if a host refuses a guest of which vm_features_ht() has said `ht`. The versions are
+ * the host's, in libvirt's form; offered may be NULL. Pure.
+ */
+bool vm_features_ht_is_refused(const char *ht, unsigned long qemu, unsigned long libvirt,
+			       const char *offered);
+
 #endif

@@ -7,6 +7,7 @@
 #include <sys/mman.h>
 #include <unistd.h>
 
+#include "base/text/shell.h"
 #include "base/text/xml.h"
 #include "vm/running/arrival.h"
 #include "vm/running/features.h"
@@ -102,6 +103,49 @@ static void the_hosts_own_processor_never_passes_unseen(void **state)
 	free(needs);
 }
 
+static void has_ht(const char *cpu, const char *expected)
+{
+	char *needs = vm_arrival_needs(NULL,
+				       VT_WORD("<domstatus><domain><os><type "
+					       "arch='x86_64'/></os>%s</domain></domstatus>",
+					       cpu),
+				       "/u");
+	xmlDoc *doc = vt_xml_read(needs);
+	assert_string_equal(vt_xml_attr(xmlDocGetRootElement(doc), "ht"), expected);
+	xmlFreeDoc(doc);
+	free(needs);
+}
+
+#define CHECKED(inside) "<cpu mode='custom' check='full'>" inside "</cpu>"
+#define CORES "<topology sockets='1' cores='2' threads='1'/>"
+
+static void several_cores_in_a_socket_are_told(void **state)
+{
+	(void)state;
+	has_ht(CHECKED(CORES), "unlisted");
+	has_ht(CHECKED("<topology sockets='2' cores='1' threads='2'/>"), "unlisted");
+	has_ht(CHECKED(CORES "<feature policy='disable' name='ht'/>"), "unlisted");
+	has_ht(CHECKED(CORES "<feature policy='require' name='ht'/>"), "listed");
+	has_ht(CHECKED("<topology sockets='4' dies='1' cores='1' threads='1'/>"), "");
+	has_ht(CHECKED(""), "");
+	has_ht("<cpu mode='host-passthrough' check='none'>" CORES "</cpu>", "");
+}
+
+#define DEBIAN_12 7002022, 9000000
+#define DEBIAN_13 10000013, 11003000
+
+static void they_cannot_move_live_between_debian_12_and_13(void **state)
+{
+	(void)state;
+	assert_true(vm_features_ht_is_refused("unlisted", DEBIAN_13, "fpu ht"));
+	assert_true(vm_features_ht_is_refused("listed", DEBIAN_12, "fpu"));
+	assert_false(vm_features_ht_is_refused("unlisted", DEBIAN_12, "fpu"));
+	assert_false(vm_features_ht_is_refused("listed", DEBIAN_13, "fpu"));
+	assert_false(vm_features_ht_is_refused("", DEBIAN_13, NULL));
+	assert_false(vm_features_ht_is_refused("listed", 9001000, 10010000, "fpu ht"));
+	assert_false(vm_features_ht_is_refused("unlisted", 10000013, 11010000, NULL));
+}
+
 static void too_many_devices_do_not_hide_the_processor(void **state)
 {
 	static char status[4 * VM_NEEDS_MAX];
@@ -139,6 +183,8 @@ int main(void)
 	    cmocka_unit_test(media_and_links_must_be_there),
 	    cmocka_unit_test(the_hosts_own_processor_never_passes_unseen),
 	    cmocka_unit_test(too_many_devices_do_not_hide_the_processor),
+	    cmocka_unit_test(several_cores_in_a_socket_are_told),
+	    cmocka_unit_test(they_cannot_move_live_between_debian_12_and_13),
 	    cmocka_unit_test(a_medium_must_have_its_size),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
