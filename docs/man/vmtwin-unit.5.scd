@@ -284,6 +284,9 @@ With libvirt older than 12.1, *virsh blockcommit* fails ("Permission denied") if
 example by a takeover. Use *virsh blockpull* instead. *vmtwin snapshot --delete* does not have that limit: it removes the rule that denies access
 to this one image from the VM's AppArmor profile, as libvirt 12.1 does.
 
+libvirt older than 12.3 drops a VM's macvtap devices from its rules when a block job ends or a CD is ejected, which would cut the guest off.
+Therefore vmtwin names these devices in the VM's profile, /etc/apparmor.d/libvirt/libvirt-_UUID_.
+
 # KEYS FOR THE CLUSTER
 
 *vmtwin-config*(8) creates the cluster's configuration from these keys. vmtwind reads only *start_after*, when the unit starts. The keys

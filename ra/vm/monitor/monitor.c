@@ -15,6 +15,7 @@
 #include "base/text/shell.h"
 #include "vm/running/quiesce.h"
 #include "vm/running/qemu_proc.h"
+#include "vm/unit/apparmor.h"
 #include "protocol/ipc/ask_worker.h"
 #include "cluster/pacemaker/tools.h"
 #include "ra/vm/definition/follow.h"
@@ -93,6 +94,16 @@ static void follow(struct vm *vm, virDomainPtr dom)
 	close(handle);
 }
 
+/* vmtwin's block jobs do this themselves. An ejected CD or a job by hand needs it too. */
+static void keep_taps(const struct vm *vm, virDomainPtr dom)
+{
+	char uuid[VT_UUID_TEXT];
+	struct vt_fail fail = {.code = 0};
+	if (vm_is_local_qemu(vm) && apparmor_keep_taps(APPARMOR_DIR, vm_uuid(dom, uuid),
+						       qemu_proc_find(vm->domain), &fail) < 0)
+		ocf_log(vm->run, "warning", "domain %s: %s", vm->domain, fail.text);
+}
+
 /*
  * Nothing is restarted for a disk that is not mirrored or has a dirty image, but Pacemaker and
  * `vmtwin status` show it.
@@ -100,6 +111,7 @@ static void follow(struct vm *vm, virDomainPtr dom)
 static enum ocf_code monitor_running(struct vm *vm, virDomainPtr dom)
 {
 	vm_quiesce_clean_up(vm->unit, dom);
+	keep_taps(vm, dom);
 	follow(vm, dom);
 	if (vm->unmirrored[0])
 		return ocf_fail(OCF_DEGRADED,

@@ -14,6 +14,8 @@
 #include "base/text/xml.h"
 #include "vm/definition/definition.h"
 #include "vm/running/domain.h"
+#include "vm/running/qemu_proc.h"
+#include "vm/unit/apparmor.h"
 #include "vm/unit/dirs.h"
 
 #define POLL_MS 500
@@ -86,7 +88,10 @@ static int libvirt_fails(struct vt_fail *why, const char *doing)
 
 static int begin(const struct copy_disk *c, struct vt_fail *why)
 {
-	char *xml = NULL;
+	char *xml = NULL, uuid[VT_UUID_TEXT];
+	pid_t qemu = qemu_proc_find(virDomainGetName(c->dom));
+	if (apparmor_keep_taps(APPARMOR_DIR, vm_uuid(c->dom, uuid), qemu, why) < 0)
+		return why->code;
 	xmlChar *file = xmlEncodeSpecialChars(NULL, (const xmlChar *)c->to);
 	int len = -1;
 	if (file)

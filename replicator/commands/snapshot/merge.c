@@ -19,6 +19,7 @@
 #include "vm/disks/dirty.h"
 #include "vm/disks/disks.h"
 #include "vm/running/quiesce.h"
+#include "vm/running/qemu_proc.h"
 #include "vm/unit/apparmor.h"
 #include "vm/unit/dirs.h"
 
@@ -186,7 +187,8 @@ static int pivot(struct disks *d, void *ctx, struct vt_fail *fail)
 static int begin_commit(const struct disks *d, const struct merge *m, struct vt_fail *fail)
 {
 	const unsigned flags = VIR_DOMAIN_BLOCK_COMMIT_ACTIVE | VIR_DOMAIN_BLOCK_COMMIT_SHALLOW;
-	if (apparmor_drop_denial(APPARMOR_DIR, d->live.uuid, m->base, fail) < 0)
+	if (apparmor_drop_denial(APPARMOR_DIR, d->live.uuid, m->base, fail) < 0 ||
+	    apparmor_keep_taps(APPARMOR_DIR, d->live.uuid, qemu_proc_find(d->live.name), fail) < 0)
 		return fail->code;
 	if (virDomainBlockCommit(d->dom, m->target, NULL, NULL, 0, flags) < 0)
 		return vt_fail(fail, -EIO, "libvirt does not merge disk %s: %s", m->target,

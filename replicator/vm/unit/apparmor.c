@@ -11,6 +11,7 @@
 #include <unistd.h>
 
 #include "base/conf/conffile.h"
+#include "base/os/dir.h"
 #include "base/os/lock.h"
 #include "base/os/read_file.h"
 #include "base/os/replace.h"
@@ -20,6 +21,8 @@
 #include "vm/unit/dirs.h"
 
 #define PROFILE "usr.lib.libvirt.virt-aa-helper"
+#define TAP "/dev/tap"
+#define TAP_MARK " # vmtwin: macvtap"
 #define PARSER_LIMIT_MS 30000
 #define TURN_MS (2 * PARSER_LIMIT_MS)
 
@@ -39,16 +42,21 @@ static bool ends_with(const char *line, size_t size, const char *end)
 	return size >= n && memcmp(line + size - n, end, n) == 0;
 }
 
-/* Copies all rules but this unit's, and appends the unit's rule if directory is not NULL. */
-static void put_rules(FILE *out, const char *old, const char *unit, const char *directory)
+static void put_unmarked(FILE *out, const char *old, const char *mark)
 {
-	char mark[128];
-	snprintf(mark, sizeof mark, " # vmtwin: unit %s", unit);
 	for (size_t size; *old; old += size + (old[size] == '\n')) {
 		size = strcspn(old, "\n");
 		if (!ends_with(old, size, mark))
 			fprintf(out, "%.*s\n", (int)size, old);
 	}
+}
+
+/* Copies all rules but this unit's, and appends the unit's rule if directory is not NULL. */
+static void put_rules(FILE *out, const char *old, const char *unit, const char *directory)
+{
+	char mark[128];
+	snprintf(mark, sizeof mark, " # vmtwin: unit %s", unit);
+	put_unmarked(out, old, mark);
 	if (!directory)
 		return;
 	fputc('"', out);
@@ -162,6 +170,61 @@ int apparmor_drop_denial(const char *dir, const char *uuid, const char *image, s
 	if (changed)
 		rc = replace(path, rules);
 	free(rules);
+	if (rc < 0)
+		return vt_fail(fail, rc, "cannot write %s: %s", path, strerror(-rc));
+	return 0;
+}
+
+static void put_taps(FILE *out, pid_t qemu)
+{
+	VT_DIR_EACH (fd, VT_WORD("/proc/%d/fd", (int)qemu)) {
+		char path[32] = "";
+		if (readlinkat(fd.dir, fd.name, path, sizeof path - 1) < 0 ||
+		    strncmp(path, TAP, strlen(TAP)) != 0)
+			continue;
+		const char *number = path + strlen(TAP);
+		if (number[strspn(number, "0123456789")] == '\0')
+			fprintf(out, "  %s rw," TAP_MARK "\n", path);
+	}
+}
+
+/* Returns the profile with the rules for these taps at its end, to be freed, or NULL. */
+static char *with_taps(const char *profile, const char *last_line, pid_t qemu)
+{
+	char *text = NULL, *body = strndup(profile, (size_t)(last_line - profile));
+	size_t size;
+	FILE *out = NULL;
+	if (body)
+		out = open_memstream(&text, &size);
+	if (out) {
+		put_unmarked(out, body, TAP_MARK);
+		put_taps(out, qemu);
+		fputs(last_line, out);
+		fclose(out);
+	}
+	free(body);
+	return text;
+}
+
+int apparmor_keep_taps(const char *dir, const char *uuid, pid_t qemu, struct vt_fail *fail)
+{
+	char old[VT_CONF_FILE_MAX];
+	const char *path = VT_WORD("%s/libvirt/libvirt-%s", dir, uuid), *last_line = NULL;
+	if (qemu <= 0 || access(path, F_OK) < 0)
+		return 0;
+	int rc = vt_read_file(path, old, sizeof old, fail);
+	if (rc < 0)
+		return rc;
+	for (const char *at = old; (at = strstr(at, "\n}")); at++)
+		last_line = at + 1;
+	if (!last_line)
+		return 0; /* not of libvirt's making */
+	char *text = with_taps(old, last_line, qemu);
+	if (!text)
+		rc = -ENOMEM;
+	else if (strcmp(text, old) != 0)
+		rc = replace(path, text);
+	free(text);
 	if (rc < 0)
 		return vt_fail(fail, rc, "cannot write %s: %s", path, strerror(-rc));
 	return 0;

@@ -10,6 +10,8 @@
 #ifndef VMTWIN_VM_UNIT_APPARMOR_H
 #define VMTWIN_VM_UNIT_APPARMOR_H
 
+#include <sys/types.h>
+
 #include "base/log.h"
 
 #define APPARMOR_DIR "/etc/apparmor.d"
@@ -34,5 +36,13 @@ int apparmor_allow(const char *unit, const char *directory, struct vt_fail *fail
  */
 int apparmor_drop_denial(const char *dir, const char *uuid, const char *image,
 			 struct vt_fail *fail);
+
+/*
+ * libvirt before 12.3 writes a VM's rules anew whenever it takes a file away, as at the end of a
+ * block job, and forgets its macvtap devices. That cuts the guest off. This names the devices that
+ * the process qemu has open in the profile itself, which libvirt loads with the new rules.
+ * Returns 0, or negative errno with fail.
+ */
+int apparmor_keep_taps(const char *dir, const char *uuid, pid_t qemu, struct vt_fail *fail);
 
 #endif

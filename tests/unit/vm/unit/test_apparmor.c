@@ -2,8 +2,11 @@
 /* What vmtwin writes among the site's own rules for virt-aa-helper. tests/ctl lets AppArmor's
  * parser read it. */
 #include <errno.h>
+#include <fcntl.h>
+#include <sched.h>
 #include <stdio.h>
 #include <stdlib.h>
+#include <sys/mount.h>
 #include <sys/stat.h>
 #include <sys/wait.h>
 #include <unistd.h>
@@ -129,6 +132,38 @@ static void test_denial_of_one_image(void **state)
 	rmdir(folder);
 }
 
+#define HEAD "profile libvirt-1 {\n  #include if exists <libvirt/libvirt-1.files>\n"
+
+static void kept_taps(const char *path, const char *expected)
+{
+	char text[256];
+	assert_int_equal(apparmor_keep_taps(dir, "1", getpid(), NULL), 0);
+	assert_int_equal(vt_read_file(path, text, sizeof text, NULL), 0);
+	assert_string_equal(text, expected);
+}
+
+/* This process plays QEMU, with a /dev of its own. */
+static void test_taps_of_the_running_vm(void **state)
+{
+	const char *folder = VT_WORD("%s/libvirt", dir), *path = VT_WORD("%s/libvirt-1", folder);
+	(void)state;
+	if (unshare(CLONE_NEWNS) < 0 || mount(NULL, "/", NULL, MS_REC | MS_PRIVATE, NULL) < 0 ||
+	    mount("none", "/dev", "tmpfs", 0, NULL) < 0)
+		skip();
+	int tap = open("/dev/tap17", O_RDWR | O_CREAT, 0600),
+	    tape = open("/dev/tape", O_RDWR | O_CREAT, 0600);
+	assert_int_equal(apparmor_keep_taps(dir, "1", getpid(), NULL), 0); /* it is not confined */
+	assert_int_equal(mkdir(folder, 0755), 0);
+	put(path, HEAD "  /dev/tap3 rw, # vmtwin: macvtap\n}\n");
+	kept_taps(path, HEAD "  /dev/tap17 rw, # vmtwin: macvtap\n}\n");
+	close(tap);
+	kept_taps(path, HEAD "}\n");
+	close(tape);
+	umount("/dev");
+	unlink(path);
+	rmdir(folder);
+}
+
 int main(void)
 {
 	static const struct CMUnitTest tests[] = {
@@ -137,6 +172,7 @@ int main(void)
 	    cmocka_unit_test_setup_teardown(test_any_path, setup, teardown),
 	    cmocka_unit_test_setup_teardown(test_without_apparmor, setup, teardown),
 	    cmocka_unit_test_setup_teardown(test_denial_of_one_image, setup, teardown),
+	    cmocka_unit_test_setup_teardown(test_taps_of_the_running_vm, setup, teardown),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }
