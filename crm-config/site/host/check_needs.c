@@ -38,7 +38,7 @@ static const struct kind_row {
     [DEF_NVRAM] = {.noun = "NVRAM",
 		   .why = "after a failover the firmware may find older variables (boot entries, "
 			  "Secure Boot's keys)",
-		   .todo = "with the VM off " COPY "<nvram>",
+		   .todo = "with the VM off " COPY "<nvram> or <varstore>",
 		   .by_hand = "copy it to the other host, and again when they have changed"},
     [DEF_TEMPLATE] = {.noun = "template of the NVRAM",
 		      .missing = "install the package that has it (Debian: ovmf; RHEL: edk2-ovmf)",

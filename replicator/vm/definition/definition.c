@@ -165,6 +165,18 @@ struct def_disk *def_disk(const struct def_vm *def, const char *target)
 
 /* ---- the machine ----------------------------------------------------------------------------- */
 
+/* Since libvirt 12.1, this can keep the firmware's variables in place of an <nvram>. */
+static void take_varstore(struct def_vm *def, const xmlNode *varstore)
+{
+	def->nvram.is_varstore = true;
+	def->nvram.template = attr(def, varstore, "template");
+	def->nvram.file = attr(def, varstore, "path");
+	def->nvram.place = def->nvram.file;
+	if (!def->nvram.place[0])
+		def->nvram.place =
+		    def_strdup(def, VT_WORD(DEF_VARSTORE_DIR "/%.250s.json", def->name));
+}
+
 static void take_firmware(struct def_vm *def, const xmlNode *os)
 {
 	const xmlNode *loader = vt_xml_child(os, "loader"), *nvram = vt_xml_child(os, "nvram"),
@@ -176,6 +188,11 @@ static void take_firmware(struct def_vm *def, const xmlNode *os)
 				  ? text(def, os, "loader")
 				  : "";
 	def->nvram.type = attr(def, nvram, "type");
+	if (vt_xml_child(os, "varstore")) {
+		take_varstore(def, vt_xml_child(os, "varstore"));
+		return;
+	}
+	def->nvram.template = attr(def, nvram, "template");
 	def->nvram.file = source || vt_xml_text(nvram)[0] == '\n' ? attr(def, source, "file")
 								  : text(def, os, "nvram");
 	def->nvram.place = def->nvram.file[0] ? def->nvram.file : attr(def, source, "dev");

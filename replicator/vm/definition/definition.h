@@ -20,6 +20,7 @@
 #define DEF_AGENT_CHANNEL "org.qemu.guest_agent.0"
 #define DEF_SECRET_DIR "/etc/libvirt/secrets"
 #define DEF_NVRAM_DIR "/var/lib/libvirt/qemu/nvram" /* libvirt's default */
+#define DEF_VARSTORE_DIR "/var/lib/libvirt/qemu/varstore"
 /* libvirt needs it for an emulated TPM. Its package brings swtpm itself. */
 #define DEF_TPM_PROGRAM "swtpm_setup"
 #define DEF_PAGE_DEFAULT UINT64_MAX
@@ -149,7 +150,9 @@ struct def_vm {
 	const char *written_loader; /* a firmware's file that keeps the variables itself */
 	struct {
 		const char *type, *file; /* as the XML names them */
-		const char *place; /* that file, a device, or the file that libvirt will make */
+		const char *place;    /* that file, a device, or the file that libvirt will make */
+		const char *template; /* from which libvirt makes a missing one */
+		bool is_varstore; /* the element is <varstore>: a file of JSON, and no flash chip */
 	} nvram;
 	struct {
 		bool emulated, passed, old; /* by swtpm; the host's chip; version 1.2 */

@@ -68,7 +68,7 @@ static void take_os(struct def_vm *d, const xmlNode *dom)
 		     {"shim", DEF_FILE}};
 	const xmlNode *os = vt_xml_child(dom, "os");
 	def_need_add(d, DEF_NVRAM, d->nvram.place);
-	def_need_add(d, DEF_TEMPLATE, vt_xml_attr(vt_xml_child(os, "nvram"), "template"));
+	def_need_add(d, DEF_TEMPLATE, d->nvram.template);
 	for (size_t i = 0; i < sizeof files / sizeof files[0]; i++)
 		def_need_add(d, files[i].kind, vt_xml_text(vt_xml_child(os, files[i].element)));
 }

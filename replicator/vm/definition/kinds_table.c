@@ -62,6 +62,7 @@ const struct def_kind def_kinds[] = {
     VALUES("nvram", "type", "dir network nvme vhostuser vhostvdpa volume", DEF_UNCERTAIN,
 	   "keeps the firmware's variables outside the unit"),
     ELEMENTS("nvram", "source", DEF_RULED, "it must be in the unit"),
+    ELEMENTS("os", "varstore", DEF_RULED, "it must be in the unit"),
 
     CONTAINERS("domain", "cputune", DEF_TRIED, "cputune", AS_IT_IS),
     ELEMENTS("cputune",

@@ -266,13 +266,15 @@ static void drop_files_in(xmlNode *domain, const char *directory)
 /* Without the VM's variables, libvirt may not know what to make new ones of. */
 static void fit_nvram(xmlNode *os, const char *copy)
 {
-	xmlNode *nvram = vt_xml_child(os, "nvram");
-	if (nvram && copy) {
+	xmlNode *nvram = vt_xml_child(os, "nvram"), *varstore = vt_xml_child(os, "varstore");
+	if (varstore && copy) {
+		vt_xml_set(varstore, "path", copy);
+	} else if (nvram && copy) {
 		keep_only(nvram, "");
 		xmlUnsetProp(nvram, X("type"));
 		xmlNodeAddContent(nvram, X(copy));
-	} else if (nvram) {
-		drop_all(os, "nvram loader");
+	} else if (nvram || varstore) {
+		drop_all(os, "nvram varstore loader");
 	}
 }
 
@@ -346,7 +348,7 @@ void trial_make_copy(xmlNode *domain, const struct trial_copy *how)
 	if (!vt_xml_child(os, "kernel"))
 		drop_all(os, "initrd cmdline dtb shim");
 	if (!vt_xml_child(os, "loader") && !vt_xml_attr(os, "firmware")[0])
-		drop_all(os, "nvram");
+		drop_all(os, "nvram varstore");
 	if (how->runs && strlen(uuid) == sizeof "01234567-0123-0123-0123-0123456789ab" - 1)
 		show_uuid(domain, uuid);
 }

@@ -228,6 +228,16 @@ static void rewrite_firmware(const struct adopt_rewrite *how, xmlNode *os, const
 	xmlNodeAddContent(n, (const xmlChar *)next);
 }
 
+static void rewrite_variables(const struct adopt_rewrite *how, const struct def_vm *def,
+			      xmlNode *os)
+{
+	char next[DIR_PATH_MAX];
+	if (!def->nvram.is_varstore)
+		rewrite_firmware(how, os, ADOPT_NVRAM, def->nvram.place);
+	else if (find_new(how, "varstore", def->nvram.place, next))
+		vt_xml_set(vt_xml_child(os, "varstore"), "path", next);
+}
+
 /* `def` is the domain that contains n. A snapshot has up to two domains. */
 static void rewrite_node(const struct adopt_rewrite *how, const struct def_vm *def, xmlNode *n)
 {
@@ -238,7 +248,7 @@ static void rewrite_node(const struct adopt_rewrite *how, const struct def_vm *d
 	    def_of(vt_xml_is(n, "domain") || vt_xml_is(n, "inactiveDomain") ? n : NULL);
 	def = inner.valid || !def ? &inner : def;
 	if (vt_xml_is(n, "os")) {
-		rewrite_firmware(how, n, ADOPT_NVRAM, def->nvram.place);
+		rewrite_variables(how, def, n);
 		rewrite_firmware(how, n, ADOPT_LOADER, def->written_loader);
 	} else if (vt_xml_is(n, "memory")) {
 		if (find_new(how, "", vt_xml_attr(n, "file"), next))

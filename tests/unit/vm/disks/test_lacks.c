@@ -79,6 +79,7 @@ static void other_files(void **state)
 	vm_states_add(&saved.states, expand("@/unit/spared"));
 	vm_states_add(&saved.states, expand("@/unit/tpm/tpm2/tpm2-00.permall"));
 	lacks("<os><nvram>@/unit/empty</nvram></os>", "the VM: @/unit/empty;");
+	lacks("<os><varstore path='@/unit/empty'/></os>", "the VM: @/unit/empty;");
 	lacks("<os><nvram>@/unit/spared</nvram></os>", "");
 	lacks("<devices><tpm><backend type='emulator'/></tpm></devices>",
 	      "the VM: @/unit/tpm/tpm2/tpm2-00.permall;");

@@ -165,10 +165,16 @@ static void no_file_of_the_unit_is_named(void **state)
 static void the_variables_are_a_copy(void **state)
 {
 	static const char plain[] = "<os><loader>/l</loader><nvram format='raw'>/v</nvram></os>";
+	static const char varstore[] =
+	    "<os><loader type='rom'>/l</loader><varstore path='/v.json'/></os>";
 	(void)state;
 	copy_of(plain, "");
 	assert_false(holds("//os/*"));
+	copy_of(varstore, "");
+	assert_false(holds("//os/*"));
 	how.nvram = "/copy";
+	copy_of(varstore, "");
+	assert_true(holds("//loader and //varstore/@path = '/copy' and not(//nvram)"));
 	DEF_AUTO struct def_vm def = def_of(copy_of(plain, ""));
 	assert_string_equal(def.nvram.file, "/copy");
 	assert_true(holds("//loader and //nvram/@format = 'raw'"));

@@ -153,6 +153,27 @@ static void rewrites_paths_and_cache(void **state)
 	free(fresh);
 }
 
+static void takes_a_varstore_as_the_nvram(void **state)
+{
+	static const char *const xml[] =
+	    {DOMAIN("><loader type='rom'>/l</loader><varstore template='/t' path='/v.json'/>",
+		    DISK("file", "file='/a/1'", "")),
+	     DOMAIN(" firmware='efi'><varstore/>", DISK("file", "file='/a/1'", ""))};
+	static const char *const path[] = {"/v.json", "/var/lib/libvirt/qemu/varstore/vm1.json"};
+	struct adopt_sources s;
+	struct vt_fail fail;
+	(void)state;
+	for (int i = 0; i < 2; i++) {
+		assert_int_equal(sources(xml[i], &s, &fail), 0);
+		assert_int_equal(s.count, 2);
+		assert_string_equal(s.source[1].path, path[i]);
+		char *fresh = rewrite(xml[i], ARGV("/a/1", "1", path[i], "vars"));
+		assert_non_null(strstr(fresh, " path=\"/b/vars\"/>"));
+		assert_null(strstr(fresh, "nvram"));
+		free(fresh);
+	}
+}
+
 static void takes_a_device_and_leaves_what_is_shared(void **state)
 {
 	struct adopt_sources s;
@@ -218,6 +239,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 	    cmocka_unit_test(takes_what_is_written_to),
 	    cmocka_unit_test(finds_the_nvram),
+	    cmocka_unit_test(takes_a_varstore_as_the_nvram),
 	    cmocka_unit_test(gives_a_stateless_loader_no_nvram),
 	    cmocka_unit_test(takes_a_loader_that_is_written_to),
 	    cmocka_unit_test(refuses_what_cannot_be_mirrored),

@@ -186,6 +186,8 @@ static void test_firmware(void **state)
 	needs(DEF_NVRAM, "/srv/vars");
 	parse("<os><nvram type='file'><source file='/srv/vars'/></nvram></os>", "");
 	needs(DEF_NVRAM, "/srv/vars");
+	parse("<os><varstore path='/srv/vars'/></os>", "");
+	needs(DEF_NVRAM, "/srv/vars");
 	parse("<os><loader type='pflash'/><nvram template='/usr/share/vars'/></os>", "");
 	assert_int_equal(parsed.needs, 2);
 	assert_string_equal(parsed.need[0].name, standard);
