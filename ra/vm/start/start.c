@@ -13,6 +13,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "base/os/domain_files.h"
 #include "base/text/shell.h"
 #include "ra/vm/vm.h"
 #include "ra/vm/definition/choose.h"
@@ -207,8 +208,8 @@ static void log_empty_drive(const struct vm *vm, const struct vm_medium *medium)
 	vm_unit_log(vm,
 		    "drive %s of the VM is empty, because %s %s on this host; when it is there: %s",
 		    medium->drive, medium->path, medium->hangs ? "does not answer" : "is missing",
-		    VT_SHELL("virsh", "change-media", vm->domain, medium->drive, medium->path,
-			     "--insert", "--live"));
+		    VT_SHELL("virsh", "change-media", VT_DOMAIN_HERE(vm->domain), medium->drive,
+			     medium->path, "--insert", "--live"));
 }
 
 /*
