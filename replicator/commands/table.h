@@ -67,7 +67,7 @@ COMMAND(repair_disks, "repair-disks", GROUP_VMS, "UNIT", "",
 	"repair images that a crash has left dirty", .root = true, .relayed = true)
 
 #define GROUP_SNAPSHOT "Snapshots"
-COMMAND(snapshot, "snapshot", GROUP_SNAPSHOT, "[UNIT]", "list delete",
+COMMAND(snapshot, "snapshot", GROUP_SNAPSHOT, "[UNIT]", "list delete no-freeze",
 	"keep a VM's present state, as before an update of its guest",
 	.root = true, .relayed = true,
 	.miscount = "name only the unit: a VM has one snapshot, and that has no name. To delete "

@@ -30,6 +30,7 @@ test_usage() {
 	expect 64 "no size" "$vmtwin" grow-disk vm1 vda +10G
 	expect 64 "has no name" "$vmtwin" snapshot vm1 before-update
 	expect 64 "name a unit" "$vmtwin" snapshot --delete
+	for other in --list --delete; do expect 64 "only for making a snapshot" "$vmtwin" snapshot vm1 --no-freeze "$other"; done
 	expect 64 "put -- before" "$vmtwin" view vm1 --backup one two -- ls
 	expect 64 "which disk?" "$vmtwin" import-disk vm1
 	expect 64 "needs --site" "$vmtwin" shutdown vm1 --dry-run
