@@ -181,7 +181,7 @@ void ready_check_survival(const struct ready_cluster *c, struct vt_ready *out)
 	struct vt_ready found = {.state = VT_READY_UNREPORTED};
 	out->bmc_only = config_bmc_only(c->facts, c->peer);
 	if (c->too_old && strcmp(c->now->leader_of_mixed, c->peer) == 0) /* its CIB is stale */
-		vt_ready_note(out, VT_READY_NO, VT_READY_PLACE, "", VT_TOO_OLD("%s"), c->self);
+		vt_ready_note(out, VT_READY_NO, VT_READY_HOST, "", VT_TOO_OLD("%s"), c->self);
 	if (!peer || (!peer->online && !peer->unclean))
 		return; /* the peer is already gone */
 	check_votes(c, &found);
