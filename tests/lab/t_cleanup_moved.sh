@@ -30,5 +30,9 @@ need "it fails again" fails_once
 need "it leaves the host of its failure" moves_to "$from"
 check "a cleanup of that host does not restart the guest" survives 'pcs resource cleanup vm1'
 
-need "a last live move" moves_to "$to"
+need "another live move" moves_to "$to"
 check "nor does it if only the destination is probed again" survives "crm_resource --refresh --resource vm1 --node $to"
+
+need "the VM moves and fails once more" eval 'moves_to "$from" && fails_once'
+check "the guide's line that clears all failures does not restart the guest" \
+	survives 'pcs resource unmanage vm1 && pcs resource cleanup && crm_resource --wait; pcs resource manage vm1'
