@@ -40,6 +40,20 @@ int backup_points_decode(struct backup_points *points, enum backup_engine engine
  * not such a list.
  */
 long backup_archives_count(enum backup_engine engine, const char *json);
+/* Gives each point without a UUID what `earlier` knows about the same point. */
+void backup_points_inherit(struct backup_points *points, const struct backup_points *earlier);
+/* Returns true if `unit` is the name of this VM's unit, or was its name in one of the points. */
+bool backup_had_name(const struct backup_points *points, const struct backup_vm *vm,
+		     const char *unit);
+
+/* ---- keep.c: pure ---- */
+
+/*
+ * Sets `expired` in those good points of this pair and this VM that conf->keep does not retain, and
+ * clears it in all others. The VM's newest point never expires.
+ */
+void backup_mark_expired(struct backup_points *points, const struct backup_conf *conf,
+			 const struct backup_vm *vm, time_t now);
 
 /* ---- output.c: what an engine's messages mean. Pure ---- */
 
@@ -47,7 +61,7 @@ long backup_archives_count(enum backup_engine engine, const char *json);
  * Writes to `fail` why the step `what` has failed on `host`, and what helps, judging by the
  * engine's messages `output`. Always returns a negative errno: -ENOSPC if the repository is full,
  * -EUCLEAN if it is damaged, -EKEYREJECTED for old tags (see old_tags), -EPERM if a mount was
- * denied, and -EIO for anything else.
+ * denied, -ENOENT if a point lacks the file that was asked for, and -EIO for anything else.
  */
 int output_explain_failure(const struct backup_conf *conf, const char *host, const char *what,
 			   const char *output, struct vt_fail *fail);
@@ -87,6 +101,8 @@ void output_parse_bad_entries(const char *output, struct object_ids *ids);
 bool object_ids_contain(const struct object_ids *ids, const char *id);
 /* Returns true if `restic check` could not read the index. */
 bool output_reports_bad_index(const char *output);
+/* Returns true if `restic snapshots` has left out a snapshot. It exits with 0 nevertheless. */
+bool output_reports_skipped_snapshot(const char *output);
 
 /* What the last reading has found in the repository's files. */
 struct backup_findings {

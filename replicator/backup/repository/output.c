@@ -37,6 +37,7 @@ enum problem {
 	NO_REPOSITORY,
 	EXISTS,
 	NOT_EMPTY,
+	NO_FILE,
 	LOCKED
 };
 
@@ -78,6 +79,7 @@ static const struct sign {
     {EXISTS, {"repository already exists", "config file already exists", "already initialized"}},
     {NOT_EMPTY, {"There is already something at"}},
     {LOCKED, {"acquire the lock", "already locked"}},
+    {NO_FILE, {"not found in snapshot", "never matched"}},
     {DAMAGED, {"FileNotFoundError", "cannot dump file"}},
     /* With a BORG_RSH of the user's, borg may drop ssh's messages (engine.c). */
     {UNREACHED, {"Connection closed by remote host"}},
@@ -268,6 +270,8 @@ static int advise(const struct backup_conf *conf, const char *host, enum problem
 			       "there is one already; to use it, write its password into %s, with "
 			       "mode 600",
 			       conf->password_file);
+	case NO_FILE:
+		return vt_fail(f, -ENOENT, "the backup has no such file");
 	case LOCKED:
 		break;
 	}
@@ -378,6 +382,12 @@ bool output_reports_bad_index(const char *output)
 {
 	return strstr(output, "LoadIndex returned errors") ||
 	       strstr(output, "error loading index") || strstr(output, "index is damaged");
+}
+
+bool output_reports_skipped_snapshot(const char *output)
+{
+	return strstr(output, "could not load snapshot") ||
+	       strstr(output, "failed to load snapshot");
 }
 
 /* A pack that could not be downloaded is not added, because it may be sound. */

@@ -4,6 +4,7 @@
 #include <json-c/json_tokener.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 #include <unistd.h>
 
 #include "backup/repository/internal.h"
@@ -99,31 +100,6 @@ static int by_moment(const void *left, const void *right)
 	return a->moment < b->moment ? -1 : 1;
 }
 
-static int by_name(const void *left, const void *right)
-{
-	const struct backup_point *a = left, *b = right;
-	return strcmp(a->name, b->name);
-}
-
-static bool is_same_series(const struct backup_point *a, const struct backup_point *b)
-{
-	return strcmp(a->site, b->site) == 0 && strcmp(a->unit, b->unit) == 0;
-}
-
-/*
- * A backup of format 1 has no UUID. Most likely it has that of the next backup in its series; a
- * restore verifies this.
- */
-static void infer_uuids(struct backup_points *points)
-{
-	qsort(points->point, points->count, sizeof *points->point, by_name);
-	for (size_t i = points->count; i > 1; i--) {
-		struct backup_point *p = &points->point[i - 2];
-		if (!p->uuid[0] && is_same_series(p, p + 1))
-			memcpy(p->uuid, p[1].uuid, sizeof p->uuid);
-	}
-}
-
 static const struct json_object *list_in(const struct json_object *all, enum backup_engine engine)
 {
 	return engine == BACKUP_BORG ? vt_json_get(all, "archives") : all;
@@ -164,22 +140,65 @@ int backup_points_decode(struct backup_points *points, enum backup_engine engine
 	json_object_put(all);
 	if (!points->point)
 		return is_list ? -ENOMEM : -EBADMSG;
-	infer_uuids(points);
 	qsort(points->point, points->count, sizeof *points->point, by_moment);
 	return 0;
 }
 
+void backup_points_inherit(struct backup_points *points, const struct backup_points *earlier)
+{
+	for (size_t i = 0; i < points->count; i++) {
+		struct backup_point *p = &points->point[i];
+		for (size_t k = 0; k < earlier->count && !p->uuid[0]; k++) {
+			const struct backup_point *known = &earlier->point[k];
+			if (strcmp(known->id, p->id) != 0)
+				continue;
+			memcpy(p->uuid, known->uuid, sizeof p->uuid);
+			p->holds_no_vm = known->holds_no_vm;
+			p->format = MAX(p->format, known->format);
+			p->data_bytes = MAX(p->data_bytes, known->data_bytes);
+		}
+	}
+}
+
 bool backup_is_of(const struct backup_point *p, const struct backup_vm *vm)
 {
-	return strcmp(p->unit, vm->unit) == 0 || (vm->uuid[0] && strcmp(p->uuid, vm->uuid) == 0);
+	if (p->uuid[0] && vm->uuid[0])
+		return strcmp(p->uuid, vm->uuid) == 0;
+	return strcmp(p->unit, vm->unit) == 0;
+}
+
+bool backup_had_name(const struct backup_points *points, const struct backup_vm *vm,
+		     const char *unit)
+{
+	for (size_t i = 0; i < points->count; i++)
+		if (backup_is_of(&points->point[i], vm) && strcmp(points->point[i].unit, unit) == 0)
+			return true;
+	return strcmp(vm->unit, unit) == 0;
+}
+
+size_t backup_count_namesakes(const struct backup_points *points, const struct backup_vm *vm)
+{
+	size_t count = 0;
+	for (size_t i = 0; i < points->count; i++) {
+		const struct backup_point *p = &points->point[i];
+		count += p->good && strcmp(p->unit, vm->unit) == 0 && !backup_is_of(p, vm);
+	}
+	return count;
+}
+
+/* Only a point from which nothing can be restored is replaced by one that merely has its name. */
+static bool replaces(const struct backup_point *later, const struct backup_point *p)
+{
+	if (p->holds_no_vm || p->unopened)
+		return strcmp(later->site, p->site) == 0 && strcmp(later->unit, p->unit) == 0;
+	return p->uuid[0] && strcmp(later->uuid, p->uuid) == 0;
 }
 
 bool backup_has_no_good_successor(const struct backup_points *points,
 				  const struct backup_point *point)
 {
 	for (const struct backup_point *p = point + 1; p < points->point + points->count; p++)
-		if (p->good && !p->damaged &&
-		    (is_same_series(p, point) || (p->uuid[0] && strcmp(p->uuid, point->uuid) == 0)))
+		if (p->good && !p->damaged && replaces(p, point))
 			return false;
 	return true;
 }
@@ -187,10 +206,11 @@ bool backup_has_no_good_successor(const struct backup_points *points,
 static bool is_meant(const struct backup_point *p, const struct backup_vm *vm,
 		     const char *requested)
 {
-	if (requested && strcmp(requested, p->name) == 0)
-		return true;
-	return backup_is_of(p, vm) &&
-	       (!requested || strcmp(requested, p->name + strlen(p->name) - TIME_BYTES) == 0);
+	if (!requested)
+		return backup_is_of(p, vm);
+	if (strcmp(requested, p->name + strlen(p->name) - TIME_BYTES) == 0)
+		return backup_is_of(p, vm) || strcmp(p->unit, vm->unit) == 0;
+	return strcmp(requested, p->name) == 0;
 }
 
 const struct backup_point *backup_pick(const struct backup_points *points,
@@ -228,6 +248,11 @@ const struct backup_point *backup_pick(const struct backup_points *points,
 			"the repository has no backup '%.128s' of %s; give a name from the column "
 			"POINT of `%s`",
 			requested, unit, list);
+	else if (backup_count_namesakes(points, vm) > 0)
+		vt_fail(fail, -ENOENT,
+			"the repository has no backup of this VM, only of another one that was "
+			"called %s. To use one of those, name it; `vmtwin backup --list` shows them",
+			unit);
 	else
 		vt_fail(fail, -ENOENT,
 			"the repository has no backup of %s. If the VM had another name, name one "

@@ -8,12 +8,6 @@
 #include "base/os/spawn.h"
 #include "base/text/shell.h"
 
-/*
- * Recent backups are all kept, so that one that is made by hand after a mishap does not replace
- * last night's.
- */
-#define KEEP_RECENT "--keep-within=2d"
-
 /* With the second --force borg does not open the archive, and leaves its chunks as orphans. */
 int backup_delete(const struct backup_repository *r, const struct backup_point *point,
 		  struct vt_fail *fail)
@@ -30,27 +24,44 @@ int backup_delete(const struct backup_repository *r, const struct backup_point *
 	return 0;
 }
 
-int backup_delete_incomplete(const struct backup_repository *r, const char *unit,
-			     struct vt_fail *fail)
+static bool is_incomplete(const struct backup_point *p, const struct backup_vm *vm)
 {
-	char site[BACKUP_SITE_TEXT], series[BACKUP_NAME_TEXT];
+	return p->own && !p->good && (!vm || backup_is_of(p, vm));
+}
+
+static bool is_expired(const struct backup_point *p, const struct backup_vm *vm)
+{
+	(void)vm;
+	return p->expired;
+}
+
+/* Points that do not fit into one call are left for the next pruning. */
+static int delete_each(const struct backup_repository *r, const struct backup_vm *vm,
+		       bool (*is_meant)(const struct backup_point *, const struct backup_vm *),
+		       struct vt_fail *fail)
+{
 	const char *words[ENGINE_WORDS_MAX + 1] = {"delete", "--force", "::"};
 	bool borg = r->conf.engine == BACKUP_BORG;
 	size_t first = borg ? 3 : 1, count = first;
-	for (size_t i = 0; i < r->points.count && count < ENGINE_WORDS_MAX; i++) {
-		const struct backup_point *p = &r->points.point[i];
-		if (p->own && !p->good && (!unit || strcmp(p->unit, unit) == 0))
-			words[count++] = p->id;
-	}
+	for (size_t i = 0; i < r->points.count && count < ENGINE_WORDS_MAX; i++)
+		if (is_meant(&r->points.point[i], vm))
+			words[count++] = r->points.point[i].id;
 	words[0] = borg ? "delete" : "forget";
 	words[count] = NULL;
-	int rc = 0;
-	if (count > first)
-		rc = ENGINE_WRITE(r, fail, words);
-	if (rc < 0 || !borg)
+	if (count == first)
+		return 0;
+	return ENGINE_WRITE(r, fail, words);
+}
+
+int backup_delete_incomplete(const struct backup_repository *r, const struct backup_vm *vm,
+			     struct vt_fail *fail)
+{
+	char site[BACKUP_SITE_TEXT], series[BACKUP_NAME_TEXT];
+	int rc = delete_each(r, vm, is_incomplete, fail);
+	if (rc < 0 || r->conf.engine != BACKUP_BORG)
 		return rc;
 	engine_site(site);
-	backup_series(series, site, unit ? unit : "*");
+	backup_series(series, site, vm ? vm->unit : "*");
 	return ENGINE_WRITE(r, fail,
 			    ARGV("delete", "--force", "--glob-archives",
 				 VT_WORD("*%s-" ANY_TIME ".checkpoint*", series)));
@@ -62,26 +73,23 @@ bool backup_prunes(const struct backup_conf *conf)
 	return conf->engine != BACKUP_COMMAND && memcmp(conf->keep, all, sizeof all) != 0;
 }
 
-/* Each period's rule keeps the newest point, however old it is. */
-int backup_prune(const struct backup_repository *r, const char *unit, struct vt_fail *fail)
+static int prune_listed(struct backup_repository *r, const struct backup_vm *vm,
+			struct vt_fail *fail)
 {
-	static const char *const periods[BACKUP_PERIODS] = {"daily", "weekly", "monthly", "yearly"};
-	char site[BACKUP_SITE_TEXT], series[BACKUP_NAME_TEXT], keep[BACKUP_PERIODS][32];
-	for (int i = 0; i < BACKUP_PERIODS; i++)
-		snprintf(keep[i], sizeof keep[i], "--keep-%s=%u", periods[i], r->conf.keep[i]);
-	engine_site(site);
-	backup_series(series, site, unit);
-	int rc = backup_delete_incomplete(r, unit, fail);
+	int rc = backup_delete_incomplete(r, vm, fail);
 	if (rc < 0)
 		return rc;
-	if (r->conf.engine == BACKUP_BORG)
-		return ENGINE_WRITE(r, fail,
-				    ARGV("prune", "--glob-archives",
-					 VT_WORD("%s-" ANY_TIME, series), KEEP_RECENT, keep[0],
-					 keep[1], keep[2], keep[3]));
-	return ENGINE_WRITE(r, fail,
-			    ARGV("forget", "--host", series, "--tag", GOOD_TAG, "--group-by",
-				 "host", KEEP_RECENT, keep[0], keep[1], keep[2], keep[3]));
+	backup_identify(r, vm);
+	backup_mark_expired(&r->points, &r->conf, vm, time(NULL));
+	return delete_each(r, vm, is_expired, fail);
+}
+
+int backup_prune(struct backup_repository *r, const struct backup_vm *vm, struct vt_fail *fail)
+{
+	int rc = backup_list_names(r, fail);
+	if (rc < 0)
+		return rc;
+	return prune_listed(r, vm, fail);
 }
 
 int backup_compact(const struct backup_repository *r, struct vt_fail *fail)
@@ -96,8 +104,10 @@ int backup_make_room(struct backup_repository *r, char *const *units, int count,
 	int rc = engine_unlock(r, fail);
 	if (rc == 0)
 		rc = backup_list_names(r, fail);
-	for (int i = 0; i < count && rc == 0; i++)
-		rc = backup_prune(r, units[i], fail);
+	for (int i = 0; i < count && rc == 0; i++) {
+		const struct backup_vm vm = backup_vm_of(units[i]);
+		rc = prune_listed(r, &vm, fail);
+	}
 	/*
 	 * restic needs room for the packs that it rewrites, so the unused packs are deleted first.
 	 */

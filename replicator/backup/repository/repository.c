@@ -13,31 +13,34 @@
 #include "base/os/spawn.h"
 #include "base/paths.h"
 #include "base/text/shell.h"
-#include "vm/definition/definition.h"
-#include "vm/files/file.h"
 
 static int list(struct backup_repository *r, bool notes, struct vt_fail *fail)
 {
 	const struct backup_conf *conf = &r->conf;
-	char site[BACKUP_SITE_TEXT], *json = NULL;
-	free(r->points.point);
-	r->points = (struct backup_points){.count = 0};
+	char site[BACKUP_SITE_TEXT], *json = NULL, *errors = NULL;
+	const struct backup_points earlier = r->points;
 	if (conf->engine == BACKUP_COMMAND)
 		return vt_fail(fail, -ENOTSUP,
 			       "the backups are made by %s, and vmtwin cannot read them; it reads "
 			       "borg's and restic's",
 			       conf->shown);
 	const char *format = notes ? "--format={comment}" : NULL;
-	struct engine_call call = {.repository = r, .stdout_text = &json};
+	struct engine_call call = {.repository = r, .stdout_text = &json, .stderr_text = &errors};
 	call.words = conf->engine == BACKUP_BORG
 			 ? ARGV("list", "--bypass-lock", "--json", "--glob-archives",
 				("*vmtwin-*-" ANY_TIME), format)
 			 : ARGV("snapshots", RESTIC_READS, "--json");
 	int rc = engine_run(&call, fail);
 	engine_site(site);
+	r->points = (struct backup_points){.count = 0};
 	if (rc == 0 && (!json || backup_points_decode(&r->points, conf->engine, json, site) < 0))
 		rc = vt_fail(fail, -EBADMSG, "cannot read the list that %s has printed",
 			     backup_engine_names[conf->engine]);
+	if (conf->engine == BACKUP_RESTIC)
+		r->unopened = errors && output_reports_skipped_snapshot(errors);
+	backup_points_inherit(&r->points, &earlier);
+	free(earlier.point);
+	free(errors);
 	free(json);
 	return rc;
 }
@@ -56,27 +59,35 @@ int backup_list(struct backup_repository *r, struct vt_fail *fail)
 		r->old_tags = true;
 		rc = list(r, true, &why);
 	}
-	r->unopened = rc == -EUCLEAN;
-	if (r->unopened)
-		rc = list(r, false, &why);
+	if (r->conf.engine == BACKUP_BORG) {
+		r->unopened = rc == -EUCLEAN;
+		if (r->unopened)
+			rc = list(r, false, &why);
+	}
 	if (rc < 0)
 		return vt_fail(fail, rc, "%s", why.text);
 	return 0;
 }
 
-struct backup_vm backup_vm_of(const char *unit)
+/* Says why `found`, which the user has not named, may not be the point that is wanted. */
+static void print_doubts(const struct backup_repository *r, const struct backup_vm *vm,
+			 const struct backup_point *found)
 {
-	struct backup_vm vm = {.unit = unit};
-	struct vt_unitconf conf;
-	struct vt_fail doubt;
-	char *xml = NULL;
-	if (vt_unitconf_load(&conf, VT_UNIT_DIR, unit, NULL) >= 0)
-		xml =
-		    vm_read_file(VT_WORD("%s/data/%s.xml", conf.store, conf.domain), &doubt, NULL);
-	DEF_AUTO struct def_vm def = def_read(xml);
-	snprintf(vm.uuid, sizeof vm.uuid, "%s", def.uuid);
-	free(xml);
-	return vm;
+	const struct backup_point *last = backup_pick(&r->points, vm, NULL, LONG_MAX, NULL);
+	struct backup_vm owner = {.unit = vm->unit};
+	memcpy(owner.uuid, found->uuid, sizeof owner.uuid);
+	if (last && last != found)
+		printf("%s: %s lies in the future, and is taken only if you name it. A clock was "
+		       "wrong then, or that of %s is now\n",
+		       vm->unit, last->name, backup_host_name());
+	if (!vm->uuid[0] && backup_count_namesakes(&r->points, &owner) > 0)
+		printf("%s: several VMs have had this name, and %s is the newest backup of any of "
+		       "them. `vmtwin backup --list` shows the others\n",
+		       vm->unit, found->name);
+	if (r->unopened && r->conf.engine == BACKUP_RESTIC)
+		printf("%s: a damaged backup cannot be listed, and may be newer than %s; run "
+		       "`vmtwin backup --check`\n",
+		       vm->unit, found->name);
 }
 
 int backup_find(struct backup_repository *r, const char *unit, const char *requested,
@@ -85,16 +96,14 @@ int backup_find(struct backup_repository *r, const char *unit, const char *reque
 	if (backup_list(r, fail) < 0)
 		return fail->code;
 	const struct backup_vm vm = backup_vm_of(unit);
+	backup_identify(r, &vm);
 	const struct backup_point *found =
 	    backup_pick(&r->points, &vm, requested, time(NULL), fail);
-	const struct backup_point *last = backup_pick(&r->points, &vm, requested, LONG_MAX, NULL);
 	int rc = found ? 0 : fail->code;
 	if (found)
 		*point = *found;
-	if (found && last && last != found)
-		printf("%s: %s lies in the future, and is taken only if you name it. A clock was "
-		       "wrong then, or that of %s is now\n",
-		       unit, last->name, backup_host_name());
+	if (found && !requested)
+		print_doubts(r, &vm, found);
 	free(r->points.point);
 	r->points = (struct backup_points){.count = 0};
 	return rc;

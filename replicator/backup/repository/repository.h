@@ -31,7 +31,10 @@ struct backup_point {
 	bool own;
 	bool good;
 	bool damaged;		     /* as far as a check of this process has found */
-	char uuid[BACKUP_UUID_TEXT]; /* of the VM; "": not known */
+	char uuid[BACKUP_UUID_TEXT]; /* of the VM; "": not known. See backup_identify() */
+	bool holds_no_vm;	     /* it has a point's name, but no unit's file */
+	bool unopened;		     /* borg cannot open the archive, so none of it can be read */
+	bool expired;		     /* set by backup_mark_expired() */
 	unsigned long format;
 	time_t moment;
 	uint64_t data_bytes; /* disk space that its files had allocated */
@@ -45,7 +48,7 @@ struct backup_points {
 /* Identifies the VM whose points are wanted. */
 struct backup_vm {
 	const char *unit;
-	char uuid[BACKUP_UUID_TEXT]; /* finds points from before a rename; "": not known */
+	char uuid[BACKUP_UUID_TEXT]; /* "": not known, as for a deleted VM */
 };
 
 /*
@@ -53,7 +56,10 @@ struct backup_vm {
  * that cannot be read. The result points to `unit`, without copying it.
  */
 struct backup_vm backup_vm_of(const char *unit);
-/* Returns true if the point belongs to this VM, by its unit's name or by its UUID. */
+/*
+ * Returns true if the point has the UUID of this VM. Only if one of the two UUIDs is not known does
+ * the unit's name decide, which is not enough to delete the point.
+ */
 bool backup_is_of(const struct backup_point *point, const struct backup_vm *vm);
 /*
  * Returns true if the VM of `point` has no later point that is good and undamaged. `point` must be
@@ -61,11 +67,13 @@ bool backup_is_of(const struct backup_point *point, const struct backup_vm *vm);
  */
 bool backup_has_no_good_successor(const struct backup_points *points,
 				  const struct backup_point *point);
+/* Returns the number of good points that have this VM's name, but belong to other VMs. */
+size_t backup_count_namesakes(const struct backup_points *points, const struct backup_vm *vm);
 /*
  * Selects the good point that a user has asked for. `requested` is the full name of any point, or
- * the time at the end of the name of a point of this VM. If it is NULL, the choice is this pair's
- * newest point of the VM, or else the newest one if all come from one other pair. A point from the
- * future is taken only if there is no other. The function is pure.
+ * the time at the end of the name of a point that has this VM's UUID or name. If it is NULL, the
+ * choice is this pair's newest point of the VM, or else the newest one if all come from one other
+ * pair. A point from the future is taken only if there is no other. The function is pure.
  *
  * Returns a pointer into `points`, or NULL with a message in `fail` if no point matches, several
  * other pairs do, or the point's format is too new.
@@ -101,7 +109,8 @@ struct backup_repository {
 	const struct backup_tick *tick; /* may be NULL */
 	/* Set by backup_list(), which precedes all other calls: */
 	struct backup_points points; /* of all units and pairs, good or not, the oldest first */
-	bool unopened; /* some archive is damaged, so their notes and tags are not known */
+	/* A point is damaged. Then borg lists no notes, and restic leaves that point out. */
+	bool unopened;
 	bool old_tags; /* borg before 1.2.5 has renamed some, and this borg objects to them */
 	/* Set by a reading: */
 	struct backup_findings *findings; /* private */
@@ -115,13 +124,19 @@ struct backup_repository {
  */
 int backup_list(struct backup_repository *r, struct vt_fail *fail);
 /*
- * Refreshes r->points faster than backup_list(), but may leave out sizes, UUIDs and formats.
- * Returns 0, or a negative errno with a message in `fail`.
+ * Refreshes r->points faster than backup_list(), but may leave out the sizes, UUIDs and formats of
+ * new points. Returns 0, or a negative errno with a message in `fail`.
  */
 int backup_list_names(struct backup_repository *r, struct vt_fail *fail);
 /*
+ * Completes the UUIDs of those listed points that have a name which this VM has or had. A point of
+ * format 1 has its UUID only in the definition that it holds. If that cannot be read, the UUID
+ * stays "".
+ */
+void backup_identify(struct backup_repository *r, const struct backup_vm *vm);
+/*
  * Lists the repository, and copies the unit's point that backup_pick() selects for `requested`
- * (NULL for the newest) to *point. Prints a line if it ignores a point from the future. Nothing has
+ * (NULL for the newest) to *point. Prints a line if another point may have been meant. Nothing has
  * to be freed after a success. Returns 0, or a negative errno with a message in `fail`.
  */
 int backup_find(struct backup_repository *r, const char *unit, const char *requested,

@@ -49,11 +49,11 @@ int backup_save(struct backup_save *s, const char *directory, struct vt_fail *fa
 int backup_delete(const struct backup_repository *r, const struct backup_point *point,
 		  struct vt_fail *fail);
 /*
- * Deletes the incomplete points and checkpoints that this pair's failed backups of the unit have
- * left, or those of all units if `unit` is NULL. Returns 0, or a negative errno with a message in
+ * Deletes the incomplete points and checkpoints that this pair's failed backups of the VM have
+ * left, or those of all VMs if `vm` is NULL. Returns 0, or a negative errno with a message in
  * `fail`.
  */
-int backup_delete_incomplete(const struct backup_repository *r, const char *unit,
+int backup_delete_incomplete(const struct backup_repository *r, const struct backup_vm *vm,
 			     struct vt_fail *fail);
 /*
  * Returns true if old points are to be pruned: the engine is borg or restic, and `keep` is not
@@ -61,10 +61,10 @@ int backup_delete_incomplete(const struct backup_repository *r, const char *unit
  */
 bool backup_prunes(const struct backup_conf *conf);
 /*
- * Deletes this pair's points of the unit that are incomplete, or that `keep` does not retain.
- * Returns 0, or a negative errno with a message in `fail`.
+ * Lists the repository again, and deletes this pair's points of the VM that are incomplete, or that
+ * `keep` does not retain. Returns 0, or a negative errno with a message in `fail`.
  */
-int backup_prune(const struct backup_repository *r, const char *unit, struct vt_fail *fail);
+int backup_prune(struct backup_repository *r, const struct backup_vm *vm, struct vt_fail *fail);
 /*
  * Frees the space of all deleted points. Returns 0, or a negative errno with a message in `fail`.
  */

@@ -36,10 +36,12 @@ static bool is_recorded(const struct backup *b)
 static bool has_fresh_point(struct backup *b)
 {
 	const struct backup_points *points = &b->repository.points;
+	const struct backup_vm vm = backup_vm_of(b->unit);
 	time_t fresh = 0;
+	backup_identify(&b->repository, &vm);
 	for (size_t i = 0; i < points->count; i++) {
 		const struct backup_point *p = &points->point[i];
-		if (p->own && p->good && !b->reading.damage && strcmp(p->unit, b->unit) == 0 &&
+		if (p->own && p->good && !b->reading.damage && backup_is_of(p, &vm) &&
 		    backup_is_fresh(&b->repository.conf, p->moment, time(NULL)))
 			fresh = p->moment;
 	}
@@ -84,7 +86,9 @@ static bool clear_the_way(struct backup *b, int error)
 static void prune(struct backup *b)
 {
 	struct vt_fail fail = {0};
-	if (backup_prune(&b->repository, b->unit, &fail) == 0)
+	struct backup_vm vm = {.unit = b->unit};
+	memcpy(vm.uuid, b->save.point.uuid, sizeof vm.uuid);
+	if (backup_prune(&b->repository, &vm, &fail) == 0)
 		b->has_pruned = true;
 	else
 		job_print(&b->job,

@@ -103,7 +103,7 @@ enum exit_code backup_repair_damage(struct backup *b, const struct backup_consen
 /* ---- --delete-damaged ------------------------------------------------------------------------ */
 
 /* Another pair's backups are not deleted, because its own later backups may still heal them. */
-static int delete_point(const struct backup_repository *r, const struct backup_point *p,
+static int delete_point(struct backup_repository *r, const struct backup_point *p,
 			struct vt_fail *fail)
 {
 	const char *engine = backup_engine_names[r->conf.engine];
@@ -112,10 +112,11 @@ static int delete_point(const struct backup_repository *r, const struct backup_p
 		       p->name, engine);
 		return 0;
 	}
+	backup_identify(r, &(struct backup_vm){.unit = p->unit});
 	if (backup_has_no_good_successor(&r->points, p)) {
-		printf("%s stays, because %s has no later backup that is whole; run `%s` first. If "
-		       "that VM is gone, delete it with %s itself\n",
-		       p->name, p->unit, VT_SHELL("vmtwin", "backup", p->unit), engine);
+		printf("%s stays, because its VM has no later backup that is whole; run `vmtwin "
+		       "backup` first. If that VM is gone, delete the backup with %s itself\n",
+		       p->name, engine);
 		return 0;
 	}
 	int rc = backup_read_point(r, p, fail);

@@ -113,7 +113,8 @@ static int open_backup(struct source *s, const char *point_name, const char *at,
 	    backup_find(&r, s->job->subject, point_name, &point, fail) < 0)
 		return fail->code;
 	s->has_mount = backup_mount(&s->mount, &r, &point, at, false, fail) == 0;
-	s->counts = point.own && !point_name;
+	/* The result for a deleted VM would be shown for the next VM that gets its name. */
+	s->counts = point.own && !point_name && backup_vm_of(s->job->subject).uuid[0];
 	strftime(s->name, sizeof s->name, "the backup of %F %R UTC", gmtime(&point.moment));
 	if (!s->has_mount)
 		return fail->code;

@@ -16,6 +16,7 @@
 #include "vm/files/tpm.h"
 #include "vm/disks/volume.h"
 #include "commands/backups/restore/restore.h"
+#include "commands/job/domains.h"
 
 #define IMAGES_DIR "/var/lib/libvirt/images"
 
@@ -26,11 +27,6 @@ struct making {
 	struct vt_unitconf original; /* its name is "" if this host has none */
 	struct vt_unitconf conf;
 };
-
-static bool libvirt_has(struct job *job, const char *vm)
-{
-	return job_try(job, JOB_CALL_MS, VIRSH("domstate", "--domain", vm)) == 0;
-}
 
 /* The `vmtwin adopt` of a killed restore may still be moving the files; it has protect's lock. */
 static enum exit_code wait_for_adoption(struct job *job)
@@ -105,7 +101,7 @@ static enum exit_code fetch(struct making *m, const char *work)
 		return refuse_name(m, "a unit of this name");
 	if (job_run(m->job, JOB_CALL_MS, VIRSH("uri")) != EX_DONE)
 		return EX_FAILED;
-	if (libvirt_has(m->job, m->name))
+	if (job_find_domain(m->job, JOB_ANY_NAME, m->name) > 0)
 		return refuse_name(m, "a VM of this name");
 	if (dir_kind(m->conf.directory) == DIR_EMPTY)
 		rmdir(m->conf.directory);
@@ -125,7 +121,8 @@ static enum exit_code define_as(struct making *m, const char *path, const char *
 	struct vt_fail fail = {0};
 	const char *domain = m->r->mark.domain, *directory = m->conf.directory;
 	struct adopted_vm vm = {.only_planned = true};
-	if (libvirt_has(m->job, uuid) || libvirt_has(m->job, domain)) {
+	if (job_find_domain(m->job, JOB_ANY_UUID, uuid) > 0 ||
+	    job_find_domain(m->job, JOB_ANY_NAME, domain) > 0) {
 		bool ours = adopt_vm_open(&vm, VT_LIBVIRT_URI, domain, &fail) == 0 &&
 			    vm_disks_in_unit(vm.xml, vt_disks_with_volumes(vm.conn, directory,
 									   directory)) > 0;

@@ -109,6 +109,14 @@ static int read_definition(struct preparing *p)
 	return rc;
 }
 
+static int refuse_other_vm(const struct preparing *p)
+{
+	return vt_fail(p->fail, -EINVAL,
+		       "the backup is of a VM '%s' that has another UUID than %s; add --as NAME to "
+		       "make a new VM of it",
+		       p->def.name, p->expected);
+}
+
 /*
  * Reads the VM's definition. If the unit is gone or was renamed, the VM's name is not known, and is
  * taken from the only definition in the backup.
@@ -119,6 +127,9 @@ static int find_definition(struct preparing *p)
 	char name[sizeof f->domain];
 	int rc = read_definition(p), count = 0;
 	const struct vt_fail first = *p->fail;
+	bool knows_uuid = !f->new_vm && f->uuid && f->uuid[0];
+	if (rc == 0 && knows_uuid && p->def.uuid[0] && strcmp(p->def.uuid, f->uuid) != 0)
+		return refuse_other_vm(p);
 	if (rc != -ENOENT || !(f->new_vm || f->uuid))
 		return rc;
 	VT_DIR_EACH (e, f->at) {
@@ -136,11 +147,8 @@ static int find_definition(struct preparing *p)
 	rc = read_definition(p);
 	if (rc < 0 || f->new_vm)
 		return rc;
-	if (!f->uuid[0] || strcmp(p->def.uuid, f->uuid) != 0)
-		return vt_fail(p->fail, -EINVAL,
-			       "the backup is of the VM '%s', which has another UUID than %s; add "
-			       "--as NAME to make a new VM of it",
-			       name, p->expected);
+	if (!knows_uuid || strcmp(p->def.uuid, f->uuid) != 0)
+		return refuse_other_vm(p);
 	p->change.name = p->expected;
 	return 0;
 }

@@ -32,8 +32,10 @@ static enum exit_code choose_point(struct restore *r)
 		rc = backup_find(&r->backups, r->unit, r->point_name, &r->point, &fail);
 	const struct backup_vm vm = backup_vm_of(r->unit);
 	if (rc == 0 && !r->as && !backup_is_of(&r->point, &vm) && (r->point.uuid[0] || !vm.uuid[0]))
-		return job_fail(r->job, "%s is a backup of another VM; see `%s`", r->point.name,
-				VT_SHELL("vmtwin", "backup", "--list", r->unit));
+		return job_fail(r->job,
+				"%s is a backup of another VM; add --as NAME to make a new VM of "
+				"it, or see `%s`",
+				r->point.name, VT_SHELL("vmtwin", "backup", "--list", r->unit));
 	r->bytes = r->point.data_bytes;
 	if (rc != 0)
 		return job_fail(r->job, "%s", fail.text);

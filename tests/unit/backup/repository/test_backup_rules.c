@@ -13,6 +13,7 @@
 #define HOUR ((time_t)3600)
 #define NOW ((time_t)1780000000) /* in May 2026 */
 #define UUID "11111111-2222-4333-8444-555555555555"
+#define OTHER_UUID "99999999-2222-4333-8444-555555555555"
 #define OWN "vmtwin-0000000a-"
 #define ID "0123456789abcdef0123456789abcdef0123456789abcdef0123456789abcdef"
 
@@ -192,6 +193,8 @@ static void another_pairs_point_is_not_guessed(void **state)
 
 #define ARCHIVE(name, notes) "{\"name\": \"" OWN name "T010000Z\", \"comment\": \"" notes "\"},"
 #define ARCHIVES(all) decode(BACKUP_BORG, "{\"archives\": [" all "0]}", "0000000a")
+#define OF_VM "format=2 uuid=" UUID
+#define OF_OTHER_VM "format=2 uuid=" OTHER_UUID
 
 static void a_wrong_clock_makes_no_newest_point(void **state)
 {
@@ -212,7 +215,9 @@ static void a_renamed_vm_keeps_its_points(void **state)
 			     ARCHIVE("db-20260103", "") ARCHIVE("web-20260104", "format=3"));
 	(void)state;
 	assert_ptr_equal(backup_pick(&p, &erp, NULL, NOW, &why), &p.point[1]);
-	assert_ptr_equal(backup_pick(&p, &erp, "20260101T010000Z", NOW, &why), &p.point[0]);
+	assert_true(backup_had_name(&p, &erp, "vm1") && backup_had_name(&p, &erp, "erp"));
+	assert_false(backup_had_name(&p, &erp, "db"));
+	assert_string_equal(p.point[0].uuid, "");
 	assert_null(backup_pick(&p, &erp, "20260103T010000Z", NOW, &why));
 	assert_ptr_equal(backup_pick(&p, &erp, p.point[2].name, NOW, &why), &p.point[2]);
 	assert_null(backup_pick(&p, &(struct backup_vm){.unit = "erp"}, NULL, NOW, &why));
@@ -221,14 +226,96 @@ static void a_renamed_vm_keeps_its_points(void **state)
 	free(p.point);
 }
 
+static void a_namesake_has_no_claim_to_points(void **state)
+{
+	const struct backup_vm vm = {"vm1", UUID};
+	struct backup_points p =
+	    ARCHIVES(ARCHIVE("vm1-20260101", OF_VM) ARCHIVE("vm1-20260102", OF_OTHER_VM));
+	(void)state;
+	assert_ptr_equal(backup_pick(&p, &vm, NULL, NOW, &why), &p.point[0]);
+	assert_ptr_equal(backup_pick(&p, &vm, "20260102T010000Z", NOW, &why), &p.point[1]);
+	assert_ptr_equal(backup_pick(&p, &vm1, NULL, NOW, &why), &p.point[1]); /* both are gone */
+	assert_int_equal(backup_count_namesakes(&p, &vm), 1);
+	p.point[0].good = false;
+	assert_null(backup_pick(&p, &vm, NULL, NOW, &why));
+	assert_non_null(strstr(why.text, "only of another one"));
+	free(p.point);
+}
+
+static void a_list_of_names_keeps_the_notes(void **state)
+{
+	struct backup_points earlier = ARCHIVES(ARCHIVE("vm1-20260101", "bytes=7 " OF_VM));
+	struct backup_points p = ARCHIVES(ARCHIVE("vm1-20260101", "") ARCHIVE("vm1-20260102", ""));
+	(void)state;
+	backup_points_inherit(&p, &earlier);
+	assert_string_equal(p.point[0].uuid, UUID);
+	assert_int_equal(p.point[0].data_bytes, 7);
+	assert_string_equal(p.point[1].uuid, "");
+	free(earlier.point);
+	free(p.point);
+}
+
 static void a_damaged_point_is_better_than_none(void **state)
 {
-	struct backup_points p = ARCHIVES(ARCHIVE("vm1-20260101", "") ARCHIVE("vm1-20260102", "")
-					      ARCHIVE("db-20260103", ""));
+	struct backup_points p =
+	    ARCHIVES(ARCHIVE("vm1-20260101", OF_VM) ARCHIVE("vm1-20260102", "")
+			 ARCHIVE("erp-20260103", OF_VM) ARCHIVE("vm1-20260104", OF_OTHER_VM)
+			     ARCHIVE("vm1-20260105", ""));
 	(void)state;
 	assert_false(backup_has_no_good_successor(&p, &p.point[0]));
-	p.point[1].damaged = true;
+	p.point[2].damaged = true;
 	assert_true(backup_has_no_good_successor(&p, &p.point[0]));
+	assert_true(backup_has_no_good_successor(&p, &p.point[1]));
+	p.point[1].unopened = true;
+	assert_false(backup_has_no_good_successor(&p, &p.point[1]));
+	free(p.point);
+}
+
+/* One letter for each point: x if it has expired. */
+static void expires(struct backup_points *p, const char *settings, const char *expected)
+{
+	char found[16] = "";
+	parse(settings);
+	backup_mark_expired(p, &conf, &(struct backup_vm){"vm1", UUID}, NOW);
+	for (size_t i = 0; i < p->count; i++)
+		found[i] = p->point[i].expired ? 'x' : '.';
+	assert_string_equal(found, expected);
+}
+
+static void only_points_of_this_vm_expire(void **state)
+{
+	struct backup_points p =
+	    ARCHIVES(ARCHIVE("vm1-20260101", "") ARCHIVE("vm1-20260102", OF_OTHER_VM)
+			 ARCHIVE("old-20260103", OF_VM) ARCHIVE("vm1-20260104", OF_VM)
+			     ARCHIVE("vm1-20260105", OF_VM) ARCHIVE("vm1-20260106", OF_OTHER_VM)
+				 ARCHIVE("vm1-20360101", OF_VM));
+	(void)state;
+	expires(&p, "restic = /r\nkeep = 1d", "..xx...");
+	p.point[0].holds_no_vm = true;
+	p.point[3].own = false;
+	expires(&p, "restic = /r\nkeep = 1d", "x.x....");
+	p.point[4].good = false;
+	expires(&p, "restic = /r\nkeep = 1d", "x......");
+	backup_mark_expired(&p, &conf, &vm1, NOW);
+	assert_false(p.point[0].expired);
+	free(p.point);
+}
+
+/* NOW is Thursday, 28 May. */
+static void periods_count_as_in_the_engines(void **state)
+{
+	struct backup_points p = ARCHIVES(
+	    ARCHIVE("vm1-20251210", OF_VM) ARCHIVE("vm1-20251220", OF_VM)
+		ARCHIVE("vm1-20260410", OF_VM) ARCHIVE("vm1-20260420", OF_VM)
+		    ARCHIVE("vm1-20260520", OF_VM) ARCHIVE("vm1-20260522", OF_VM)
+			ARCHIVE("vm1-20260527", OF_VM) ARCHIVE("vm1-20260528", OF_VM));
+	(void)state;
+	expires(&p, "restic = /r\nkeep = 1d", "xxxxxx..");
+	expires(&p, "borg = /r\nkeep = 1d", "xxxxx...");
+	expires(&p, "restic = /r\nkeep = 3w", "xxx.x...");
+	expires(&p, "restic = /r\nkeep = 3m", "x.x.xx..");
+	expires(&p, "borg = /r\nkeep = 1w 1m 1y", "x.x.x...");
+	expires(&p, "borg = /r\nkeep = 2y", "..xxxx..");
 	free(p.point);
 }
 
@@ -264,7 +351,11 @@ int main(void)
 	    cmocka_unit_test(another_pairs_point_is_not_guessed),
 	    cmocka_unit_test(a_wrong_clock_makes_no_newest_point),
 	    cmocka_unit_test(a_renamed_vm_keeps_its_points),
+	    cmocka_unit_test(a_namesake_has_no_claim_to_points),
+	    cmocka_unit_test(a_list_of_names_keeps_the_notes),
 	    cmocka_unit_test(a_damaged_point_is_better_than_none),
+	    cmocka_unit_test(only_points_of_this_vm_expire),
+	    cmocka_unit_test(periods_count_as_in_the_engines),
 	    cmocka_unit_test(all_is_read_in_about_a_month),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);

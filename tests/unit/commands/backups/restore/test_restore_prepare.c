@@ -87,6 +87,7 @@ static void a_renamed_vm_is_known_by_its_uuid(void **state)
 		  "' erp.xml; grep -q 52:54:00:00:00:01 erp.xml"));
 	assert_true(prepare("sed -i s/2222/9999/ vm1.xml", NULL, "erp") < 0);
 	assert_non_null(strstr(why.text, "another UUID"));
+	refused("sed -i s/2222/9999/ vm1.xml", NULL, "another UUID");
 }
 
 static void a_copy_shares_nothing(void **state)
