@@ -82,12 +82,13 @@ function readBackRows(unit) {
 
 /** @param {Unit} unit */
 export function backupCard(unit) {
-	const { good, failed, overdue, configured_since: configured } = unit.backups ?? {};
-	if (!configured && !good && !failed)
+	const { good, damaged, failed, overdue, configured_since: configured } = unit.backups ?? {};
+	if (!configured && !good && !damaged && !failed)
 		return null;
+	const none = damaged ? "None is left: the repository is damaged" : "None yet";
 	return card("Backups",
 		h("dl", {},
-			h("dt", {}, "Last good one"), h("dd", {}, good ? `${date(good.time)} (${ago(good)})` : "None yet", overdue && " ", overdue && badge("orange", "Overdue")),
+			h("dt", {}, "Last good one"), h("dd", {}, good ? `${date(good.time)} (${ago(good)})` : none, overdue && " ", overdue && badge("orange", "Overdue")),
 			good ? [h("dt", {}, "Made"), h("dd", {}, `on ${good.host}, in ${duration(good.seconds)}`)] : [],
 			failed ? [h("dt", {}, "Last attempt"), failure(failed)] : [],
 			readBackRows(unit),

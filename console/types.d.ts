@@ -56,6 +56,7 @@ interface Backups {
 	configured_since?: number;
 	overdue?: boolean;
 	good?: Outcome;
+	damaged?: Outcome;
 	failed?: Outcome;
 	drill?: Outcome;
 	read_back?: Outcome;

@@ -19,6 +19,7 @@ static void check_ids(const char *text)
 	static struct object_ids ids;
 	ids.count = 0;
 	output_parse_ids(text, OUTPUT_BAD_PACK, &ids);
+	output_parse_ids(text, OUTPUT_UNREADABLE_PACK, &ids);
 	output_parse_ids(text, OUTPUT_BAD_TREE, &ids);
 	for (size_t i = 0; i < ids.count; i++)
 		require(ids.id[i][0] && !ids.id[i][strspn(ids.id[i], HEX)]);
@@ -61,6 +62,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 		backup_conf_censor(&conf, text);
 	}
 	check_ids(text);
+	require(!output_reports_endless_retries(text) || output_reports_unreadable(text));
 	require(output_explain_failure(&conf, "host1", "it", text, &(struct vt_fail){0}) < 0);
 	free(text);
 	return 0;

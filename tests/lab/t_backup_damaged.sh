@@ -10,9 +10,6 @@
 # shellcheck source=SCRIPTDIR/lib/outcomes.sh
 . "$test_home/lib/outcomes.sh"
 
-can_fetch() { # POINT
-	by_hand "$second" "$([ "$engine" = borg ] && echo "borg extract --dry-run ::$1" || echo "restic dump --tag good,$1 latest /") >/dev/null"
-}
 status_has() { grep -E "$1" <(job "${2:-$host}" status); } # PATTERN [HOST]
 fill() { on "$host" dd if=/dev/urandom of="$vm_dir/a.raw" bs=1M count=96 conv=fsync status=none; }
 # A file with a.raw's data.

@@ -50,6 +50,12 @@ int backup_conf_parse(struct backup_conf *conf, const char *text, const char *pa
 int backup_conf_load(struct backup_conf *conf, const char *path, struct vt_fail *fail);
 /* Writes a digest of the settings that both hosts should agree on. No secret goes into it. */
 void backup_conf_digest(const struct backup_conf *conf, char digest[VT_HASH_MAX]);
+/* Returns true if the repository is on a disk or share of this host, so its files can be reached.
+ */
+static inline bool backup_is_local(const struct backup_conf *conf)
+{
+	return conf->target[0] == '/';
+}
 /* Returns true if `skip` lists this unit, so that the timer does not back it up. */
 bool backup_conf_skips(const struct backup_conf *conf, const char *unit);
 /* Returns true if `moment` is more than an hour after `now`, so a clock was or is wrong. */

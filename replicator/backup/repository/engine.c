@@ -203,6 +203,23 @@ void engine_stop(pid_t pid, int signal_number)
 	close(pidfd);
 }
 
+/* Returns a negative errno if restic does nothing but try again to read an unreadable file. */
+static int check_retries(const struct engine_call *c, const char *name, bool hangs,
+			 struct vt_fail *fail)
+{
+	const struct backup_conf *conf = &c->repository->conf;
+	if (conf->engine != BACKUP_RESTIC)
+		return 0;
+	char *errors = engine_text(c->errors);
+	int rc = 0;
+	if (errors && (output_reports_endless_retries(errors) ||
+		       (hangs && output_reports_unreadable(errors))))
+		rc = output_explain_failure(conf, backup_host_name(),
+					    VT_WORD("%s was stopped", name), errors, fail);
+	free(errors);
+	return rc;
+}
+
 /*
  * Waits for the engine. Returns 0 if it has ended, 1 if the tick asks to leave it running, or a
  * negative errno.
@@ -211,7 +228,7 @@ static int attend(const struct engine_call *c, const char *name, struct vt_fail 
 {
 	const struct backup_conf *conf = &c->repository->conf;
 	const struct backup_tick *tick = c->tick ? c->tick : c->repository->tick;
-	bool has_server = conf->engine == BACKUP_BORG && conf->target[0] != '/';
+	bool has_server = conf->engine == BACKUP_BORG && !backup_is_local(conf);
 	uint32_t patience_s = conf->patience_s + (has_server ? c->silent_s : 0);
 	int pidfd = vt_pidfd_open(c->pid), rc = 0;
 	uint64_t work = UINT64_MAX, end_ns = 0;
@@ -222,13 +239,15 @@ static int attend(const struct engine_call *c, const char *name, struct vt_fail 
 		if (now != work)
 			end_ns = vt_boottime_in_ms(patience_s * 1000L);
 		work = now;
-		if (vt_boottime_ns() > end_ns)
+		bool hangs = vt_boottime_ns() > end_ns;
+		rc = check_retries(c, name, hangs, fail);
+		if (rc == 0 && hangs)
 			rc = vt_fail(fail, -ETIMEDOUT,
 				     "%s has made no progress for %u s, and was stopped; check "
 				     "that %s reaches %s",
 				     name, patience_s, backup_host_name(),
 				     conf->engine == BACKUP_COMMAND ? "its target" : conf->shown);
-		else if (tick)
+		else if (rc == 0 && tick)
 			rc = tick->on_tick(tick->ctx, fail);
 	}
 	close(pidfd);
@@ -284,7 +303,7 @@ static int start(struct engine_call *c, const char *const *argv, int output)
 
 static int check_last_commit(const struct backup_conf *conf, struct vt_fail *fail)
 {
-	if (conf->engine != BACKUP_BORG || conf->target[0] != '/' ||
+	if (conf->engine != BACKUP_BORG || !backup_is_local(conf) ||
 	    !files_lack_last_commit(conf->target))
 		return 0;
 	return vt_fail(fail, -EIO,

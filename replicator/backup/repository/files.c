@@ -39,6 +39,19 @@ int files_sum(const char *path, char sum[FILES_SUM_TEXT])
 	return rc;
 }
 
+bool files_is_disk_error(int error)
+{
+	return error == EIO || error == EUCLEAN || error == EBADMSG;
+}
+
+void files_name_kept(const char *parent, const char *kind, char path[BACKUP_KEPT_TEXT])
+{
+	char stamp[32];
+	struct tm now;
+	strftime(stamp, sizeof stamp, "%Y%m%dT%H%M%SZ", gmtime_r(&(time_t){time(NULL)}, &now));
+	snprintf(path, BACKUP_KEPT_TEXT, "%.*s/%s/%s", VT_PATH_MAX - 1, parent, kind, stamp);
+}
+
 int files_make_folder(const char *path)
 {
 	char parent[FILES_PATH_MAX];
@@ -91,6 +104,7 @@ static long number_in(const char *name, const char *prefix)
 	return end > name + length && !*end ? number : -1;
 }
 
+/* A segment that cannot be read counts too, because borg fails at it and does not go back. */
 static bool ends_with_commit(int dir, const char *name)
 {
 	/* A commit entry consists of its CRC-32, its length and its tag. */
@@ -98,11 +112,13 @@ static bool ends_with_commit(int dir, const char *name)
 	uint8_t last[sizeof commit];
 	int fd = openat(dir, name, O_RDONLY | O_CLOEXEC | O_NONBLOCK);
 	if (fd < 0)
-		return false;
-	bool has_bytes = lseek(fd, -(off_t)sizeof last, SEEK_END) >= 0 &&
-			 read(fd, last, sizeof last) == sizeof last;
+		return files_is_disk_error(errno);
+	ssize_t got = 0;
+	if (lseek(fd, -(off_t)sizeof last, SEEK_END) >= 0)
+		got = read(fd, last, sizeof last);
+	bool unreadable = got < 0 && files_is_disk_error(errno);
 	close(fd);
-	return has_bytes && memcmp(last, commit, sizeof commit) == 0;
+	return unreadable || (got == sizeof last && memcmp(last, commit, sizeof commit) == 0);
 }
 
 static bool folder_has_commit(int data, const char *folder, long first)

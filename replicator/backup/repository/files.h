@@ -7,6 +7,7 @@
 #define VMTWIN_BACKUP_REPOSITORY_FILES_H
 
 #include "backup/repository/internal.h"
+#include "backup/repository/save.h"
 
 #define FILES_PATH_MAX (BACKUP_TEXT + 600)
 #define FILES_SUM_TEXT (RESTIC_ID_BYTES + 1)
@@ -16,6 +17,13 @@
  * Returns 0, or a negative errno.
  */
 int files_sum(const char *path, char sum[FILES_SUM_TEXT]);
+/* Returns true if this errno of a read means that the disk or its file system is damaged. */
+bool files_is_disk_error(int error);
+/*
+ * Writes the path of a new folder below parent/kind to `path`. Each repair has a folder of its own,
+ * so it replaces nothing that an earlier one has kept.
+ */
+void files_name_kept(const char *parent, const char *kind, char path[BACKUP_KEPT_TEXT]);
 /*
  * Creates a folder that only root can enter, and its parent if that is missing. Returns 0, or a
  * negative errno, also if the folder exists.

@@ -86,7 +86,12 @@ struct object_ids {
 	size_t count;
 };
 /* The kinds of objects that `restic check` complains of. */
-enum output_id_kind { OUTPUT_BAD_PACK, OUTPUT_MISSING_PACK, OUTPUT_BAD_TREE };
+enum output_id_kind {
+	OUTPUT_BAD_PACK,
+	OUTPUT_MISSING_PACK,
+	OUTPUT_UNREADABLE_PACK,
+	OUTPUT_BAD_TREE
+};
 /*
  * Adds to `ids` the id of each object of this kind that `restic check` reports in `output`.
  * Duplicates, and ids beyond OBJECT_IDS_MAX, are ignored.
@@ -101,6 +106,15 @@ void output_parse_bad_entries(const char *output, struct object_ids *ids);
 bool object_ids_contain(const struct object_ids *ids, const char *id);
 /* Returns true if `restic check` could not read the index. */
 bool output_reports_bad_index(const char *output);
+/* Returns true if the engine has failed to read a file from the repository's disk. */
+bool output_reports_unreadable(const char *output);
+/*
+ * Returns true if restic has tried more than ten times to read one file from the repository's disk.
+ * restic 0.14 gives up by then, but from 0.17 on it goes on for a quarter of an hour.
+ */
+bool output_reports_endless_retries(const char *output);
+/* Returns true if one of those files is a part of restic's index, which every restore reads. */
+bool output_reports_unreadable_index(const char *output);
 /* Returns true if `restic snapshots` has left out a snapshot. It exits with 0 nevertheless. */
 bool output_reports_skipped_snapshot(const char *output);
 
@@ -170,6 +184,14 @@ void engine_stop(pid_t pid, int signal_number);
  * and is "" if that cannot be read.
  */
 void engine_site(char site[BACKUP_SITE_TEXT]);
+
+/* ---- key.c ---- */
+
+/*
+ * Copies the key of a borg repository to this host, unless it is not encrypted. Returns 0, or a
+ * negative errno with a message in `fail`.
+ */
+int key_keep_copy(const struct backup_repository *r, struct vt_fail *fail);
 
 /* ---- write.c ---- */
 

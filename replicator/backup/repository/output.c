@@ -16,6 +16,12 @@
 #define QUOTED_BYTES 170 /* of a message that is quoted beside advice */
 #define UNKNOWN_BYTES 300
 #define SHORT_ID_BYTES 8
+#define LOAD "Load(<" /* begins restic's message about a file that it will try to read again */
+#define LOADED_ID_BYTES 10
+#define RETRIES_MAX 10
+#define RETRIES_BY_CHANCE 2
+/* What the system says about a damaged disk or file system. */
+#define DISK_ERRORS "Input/output error", "Structure needs cleaning", "Bad message"
 
 enum problem {
 	OLD_TAGS,
@@ -62,12 +68,12 @@ static const struct sign {
       "The storage quota", "Insufficient Storage", "SSH_FX_FAILURE"}},
     {PASSWORD, {"is incorrect", "wrong password"}},
     {ROLLED_BACK, {"is newer than repository"}},
-    {MOVED, {"was previously located at"}},
+    {MOVED, {"Repository access aborted"}},
     {BAD_CACHE, {"failed integrity check: " VT_CACHE_DIR}},
     {DAMAGED,
      {"integrity error", "IntegrityError", "not found in repository", "check, errors found",
-      "complete, problems found", "Inconsistency detected", "Input/output error",
-      "has no manifest"}},
+      "complete, problems found", "Inconsistency detected", "has no manifest"}},
+    {DAMAGED, {DISK_ERRORS, "circuit breaker open"}},
     {DAMAGED,
      {"ciphertext verification failed", "repository contains errors", "LoadIndex returned errors",
       "invalid data returned", "not found in index"}},
@@ -128,8 +134,58 @@ static bool find_line(const char *output, const char *words, char line[LINE_BYTE
 	return false;
 }
 
+/* An sftp or REST server passes the error of its disk on as a general failure. */
+static bool is_failed_load(const char *line)
+{
+	static const char *const reasons[] = {DISK_ERRORS, "SSH_FX_FAILURE",
+					      "Internal Server Error"};
+	for (size_t i = 0; i < sizeof reasons / sizeof *reasons; i++)
+		if (strstr(line, LOAD) && strcasestr(line, reasons[i]))
+			return true;
+	return false;
+}
+
+/* Counts restic's failed reads whose messages contain `file`, and copies the last one to `last`. */
+static unsigned count_failed_loads(const char *output, const char *file, char last[LINE_BYTES])
+{
+	char line[LINE_BYTES];
+	unsigned count = 0;
+	while ((output = take_line(output, line)))
+		if (is_failed_load(line) && strstr(line, file)) {
+			memcpy(last, line, LINE_BYTES);
+			count++;
+		}
+	return count;
+}
+
+bool output_reports_endless_retries(const char *output)
+{
+	char last[LINE_BYTES];
+	if (count_failed_loads(output, "", last) <= RETRIES_MAX)
+		return false;
+	const char *file = strstr(last, LOAD);
+	return count_failed_loads(output, VT_WORD("%.*s", (int)strcspn(file, ">"), file), last) >
+	       RETRIES_MAX;
+}
+
+bool output_reports_unreadable(const char *output)
+{
+	static const char *const errors[] = {DISK_ERRORS, "circuit breaker open"};
+	char line[LINE_BYTES];
+	if (count_failed_loads(output, "", line) > RETRIES_BY_CHANCE)
+		return true;
+	while ((output = take_line(output, line)))
+		for (size_t i = 0; i < sizeof errors / sizeof *errors; i++)
+			if (!is_failed_load(line) && strcasestr(line, errors[i]))
+				return true;
+	return false;
+}
+
 static const struct sign *find_sign(const char *output, char line[LINE_BYTES])
 {
+	static const struct sign unreadable = {.problem = DAMAGED};
+	if (count_failed_loads(output, "", line) > RETRIES_BY_CHANCE)
+		return &unreadable;
 	for (const struct sign *s = signs; s < signs + sizeof signs / sizeof *signs; s++)
 		for (const char *const *words = s->words; *words; words++)
 			if (find_line(output, *words, line))
@@ -384,29 +440,39 @@ bool output_reports_bad_index(const char *output)
 	       strstr(output, "error loading index") || strstr(output, "index is damaged");
 }
 
+bool output_reports_unreadable_index(const char *output)
+{
+	char last[LINE_BYTES];
+	return count_failed_loads(output, LOAD "index/", last) > RETRIES_BY_CHANCE;
+}
+
 bool output_reports_skipped_snapshot(const char *output)
 {
 	return strstr(output, "could not load snapshot") ||
 	       strstr(output, "failed to load snapshot");
 }
 
-/* A pack that could not be downloaded is not added, because it may be sound. */
+/* A pack that could not be downloaded is not called bad, because it may be sound. */
 void output_parse_ids(const char *output, enum output_id_kind kind, struct object_ids *ids)
 {
 	static const struct form {
 		enum output_id_kind kind;
 		const char *before, *after;
-	} forms[] = {{OUTPUT_BAD_PACK, "Pack ID does not match, want ", ","},
-		     {OUTPUT_BAD_PACK, "pack ", " contains "},
-		     {OUTPUT_BAD_PACK, "pack ", ": unexpected file size"},
-		     {OUTPUT_MISSING_PACK, "pack ", ": does not exist"},
-		     {OUTPUT_BAD_TREE, "error for tree ", ":"}};
-	size_t len = kind == OUTPUT_BAD_TREE ? SHORT_ID_BYTES : RESTIC_ID_BYTES;
+		size_t printed, taken; /* digits of the id */
+	} forms[] = {{OUTPUT_BAD_PACK, "Pack ID does not match, want ", ",", RESTIC_ID_BYTES,
+		      RESTIC_ID_BYTES},
+		     {OUTPUT_BAD_PACK, "pack ", " contains ", RESTIC_ID_BYTES, RESTIC_ID_BYTES},
+		     {OUTPUT_BAD_PACK, "pack ", ": unexpected file size", RESTIC_ID_BYTES,
+		      RESTIC_ID_BYTES},
+		     {OUTPUT_MISSING_PACK, "pack ", ": does not exist", RESTIC_ID_BYTES,
+		      RESTIC_ID_BYTES},
+		     {OUTPUT_UNREADABLE_PACK, LOAD "data/", ">", LOADED_ID_BYTES, SHORT_ID_BYTES},
+		     {OUTPUT_BAD_TREE, "error for tree ", ":", SHORT_ID_BYTES, SHORT_ID_BYTES}};
 	for (const struct form *f = forms; f < forms + sizeof forms / sizeof *forms; f++)
 		for (const char *at = output; f->kind == kind && (at = strstr(at, f->before));) {
 			at += strlen(f->before);
-			if (strspn(at, HEX) == len &&
-			    strncmp(at + len, f->after, strlen(f->after)) == 0)
-				add_id(ids, at, len);
+			if (strspn(at, HEX) == f->printed &&
+			    strncmp(at + f->printed, f->after, strlen(f->after)) == 0)
+				add_id(ids, at, f->taken);
 		}
 }

@@ -43,8 +43,8 @@ static void read_notes(const struct backup_repository *r, struct backup_point *p
 	char *json = NULL;
 	struct backup_points one = {.count = 0};
 	struct engine_call call = {.repository = r, .stdout_text = &json};
-	call.words = ARGV("list", "--bypass-lock", "--json", "--glob-archives", p->id,
-			  "--format={comment}");
+	call.words =
+	    ARGV("list", "--bypass-lock", "--json", "--glob-archives", p->id, "--format={comment}");
 	int rc = engine_run(&call, NULL);
 	p->unopened = rc == -EUCLEAN;
 	if (rc == 0 && json && backup_points_decode(&one, BACKUP_BORG, json, "") == 0)

@@ -176,6 +176,19 @@ bool backup_had_name(const struct backup_points *points, const struct backup_vm 
 	return strcmp(vm->unit, unit) == 0;
 }
 
+time_t backup_last_whole(const struct backup_points *points, const struct backup_vm *vm,
+			 time_t until)
+{
+	time_t last = 0;
+	for (size_t i = 0; i < points->count && points->point[i].moment <= until; i++) {
+		const struct backup_point *p = &points->point[i];
+		bool whole = p->good && !p->damaged && !p->unopened;
+		if (whole && p->own && backup_is_of(p, vm))
+			last = p->moment;
+	}
+	return last;
+}
+
 size_t backup_count_namesakes(const struct backup_points *points, const struct backup_vm *vm)
 {
 	size_t count = 0;
@@ -251,7 +264,8 @@ const struct backup_point *backup_pick(const struct backup_points *points,
 	else if (backup_count_namesakes(points, vm) > 0)
 		vt_fail(fail, -ENOENT,
 			"the repository has no backup of this VM, only of another one that was "
-			"called %s. To use one of those, name it; `vmtwin backup --list` shows them",
+			"called %s. To use one of those, name it; `vmtwin backup --list` shows "
+			"them",
 			unit);
 	else
 		vt_fail(fail, -ENOENT,

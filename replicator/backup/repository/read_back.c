@@ -10,7 +10,6 @@
 
 #include "backup/repository/internal.h"
 #include "backup/repository/save.h"
-#include "base/os/replace.h"
 #include "base/os/spawn.h"
 #include "base/paths.h"
 #include "base/text/shell.h"
@@ -36,36 +35,13 @@ static int check(struct reading *g, const char *const *words, uint32_t silent_s)
 	g->output = NULL;
 	int rc =
 	    ENGINE_WRITE(g->r, g->fail, words, .stderr_text = &g->output, .silent_s = silent_s);
+	g->r->unreadable = rc == -EUCLEAN && g->output && output_reports_unreadable(g->output);
 	if (g->output || (rc < 0 && rc != -EUCLEAN))
 		return rc;
 	return vt_fail(g->fail, -E2BIG, "the check has printed too much; " SEE_GUIDE);
 }
 
 /* ---- borg ------------------------------------------------------------------------------------ */
-
-/*
- * Saves a copy of borg's key. A check rewrites the file that holds the key, and on a full disk a
- * server before 1.2.2 can destroy it.
- */
-static int keep_key(const struct reading *g)
-{
-	char *key = NULL;
-	int rc =
-	    engine_run(&(struct engine_call){.repository = g->r,
-					     .words = ARGV("key", "export", "--bypass-lock", "::"),
-					     .stdout_text = &key},
-		       NULL);
-	vt_events_dir_make();
-	/* A repository without encryption has no key. */
-	bool has_key = rc == 0 && key;
-	rc = 0;
-	if (has_key)
-		rc = vt_put_file(VT_EVENTS_DIR, "borg.key", key, 0600);
-	free(key);
-	if (rc < 0)
-		return vt_fail(g->fail, rc, "cannot write to " VT_EVENTS_DIR ": %s", strerror(-rc));
-	return 0;
-}
 
 /*
  * borg does not report which archives use a damaged segment, so in a small repository each archive
@@ -127,6 +103,17 @@ static void mark_users(struct reading *g, const char *option, const struct objec
 	free(found);
 }
 
+static void mark_users_of_unreadable(struct reading *g)
+{
+	struct object_ids packs = {.count = 0};
+	bool all = output_reports_unreadable_index(g->output);
+	for (size_t i = 0; i < g->r->points.count && all; i++)
+		g->r->points.point[i].damaged = true;
+	output_parse_ids(g->output, OUTPUT_UNREADABLE_PACK, &packs);
+	if (!all)
+		mark_users(g, "--pack", &packs);
+}
+
 static int read_restic(struct reading *g, bool all, unsigned done)
 {
 	struct backup_findings *findings = g->r->findings;
@@ -139,6 +126,11 @@ static int read_restic(struct reading *g, bool all, unsigned done)
 	g->round_ends = all || share == BACKUP_SHARES;
 	if (rc != -EUCLEAN)
 		return rc;
+	if (g->r->unreadable) {
+		g->found = VT_DAMAGE_INSIDE;
+		mark_users_of_unreadable(g);
+		return 0;
+	}
 	output_parse_ids(g->output, OUTPUT_BAD_PACK, &findings->bad);
 	output_parse_ids(g->output, OUTPUT_MISSING_PACK, &findings->missing);
 	bool names_packs = findings->bad.count > 0 || findings->missing.count > 0;
@@ -197,6 +189,11 @@ static void conclude(const struct reading *g, struct vt_outcome *state)
 		vt_message(state->text, sizeof state->text,
 			   "the repository was damaged, and all its backups are whole again. Check "
 			   "its disks and cables, and then run `vmtwin backup --check`");
+	else if (g->r->unreadable && !backup_is_local(&g->r->conf))
+		vt_message(state->text, sizeof state->text,
+			   "the repository is damaged, and its server cannot read a file: "
+			   "%s. " BACKUP_BEGIN_ANEW,
+			   points);
 	else if (g->found == VT_DAMAGE_INSIDE)
 		vt_message(state->text, sizeof state->text,
 			   "the repository is damaged: %s. Nothing was changed, and new backups "
@@ -220,7 +217,7 @@ static int assess(struct reading *g)
 	else
 		rc = assess_restic(g);
 	if (rc == -EUCLEAN)
-		g->found = VT_DAMAGE_LACKING;
+		g->found = g->r->unreadable ? VT_DAMAGE_INSIDE : VT_DAMAGE_LACKING;
 	else if (rc == 0 && g->found == VT_DAMAGE_LACKING)
 		g->found = VT_DAMAGE_HEALED;
 	return rc == -EUCLEAN ? 0 : rc;
@@ -260,7 +257,7 @@ int backup_read_back(struct backup_repository *r, struct vt_outcome *state, bool
 	all |= was_inside || backup_is_small(&r->points);
 	int rc = forget_findings(r, fail);
 	if (rc == 0 && borg)
-		rc = keep_key(&g);
+		rc = key_keep_copy(r, fail);
 	else if (rc == 0)
 		rc = engine_unlock(r, fail);
 	if (rc == 0 && borg)

@@ -14,18 +14,6 @@
 
 #define KEPT_PACKS "damaged-packs"
 #define KEPT_SEGMENTS "damaged-segments"
-#define UNRELIABLE                                                                              \
-	", so the fault is probably not on the disk. Check the cables, the disk's adapter and " \
-	"the "                                                                                  \
-	"memory of both machines, and then run `vmtwin backup --check`"
-
-/*
- * Returns true if the repository is on a disk or share of this host, so its files can be reached.
- */
-static bool is_local(const struct backup_repository *r)
-{
-	return r->conf.target[0] == '/';
-}
 
 /* ---- the plan -------------------------------------------------------------------------------- */
 
@@ -71,7 +59,8 @@ static int confirm_by_reading(struct backup_repository *r, struct vt_outcome *st
 	if (rc < 0)
 		return rc;
 	if (!same)
-		return vt_fail(fail, -EAGAIN, "two readings have different results" UNRELIABLE);
+		return vt_fail(fail, -EAGAIN,
+			       "two readings have different results" BACKUP_UNRELIABLE);
 	return 0;
 }
 
@@ -86,10 +75,11 @@ static int confirm_file(const struct backup_repository *r, const char *id, struc
 	if (files_sum(path, first) < 0 || files_sum(path, second) < 0)
 		return 0; /* the disk itself cannot read it */
 	if (strcmp(first, second) != 0)
-		return vt_fail(fail, -EAGAIN, "%s reads differently each time" UNRELIABLE, path);
+		return vt_fail(fail, -EAGAIN, "%s reads differently each time" BACKUP_UNRELIABLE,
+			       path);
 	if (strcmp(first, id) == 0) /* a pack's name is the sum of its bytes */
 		return vt_fail(fail, -EAGAIN,
-			       "restic rejects %s, but that file is sound" UNRELIABLE, path);
+			       "restic rejects %s, but that file is sound" BACKUP_UNRELIABLE, path);
 	return 0;
 }
 
@@ -105,18 +95,13 @@ static bool can_salvage_packs(const struct backup_repository *r)
 	return can;
 }
 
-/* Each repair has a folder of its own, so it replaces nothing that an earlier one has kept. */
 static void choose_kept_at(const struct backup_repository *r, struct backup_repair *plan)
 {
-	char stamp[32];
-	struct tm now;
-	strftime(stamp, sizeof stamp, "%Y%m%dT%H%M%SZ", gmtime_r(&(time_t){time(NULL)}, &now));
 	bool borg = r->conf.engine == BACKUP_BORG;
 	/* restic copies the packs that it salvages to this host. */
 	const char *parent = borg || plan->takes_whole_files ? r->conf.target : VT_EVENTS_DIR;
 	if (parent[0] == '/')
-		snprintf(plan->kept_at, sizeof plan->kept_at, "%.*s/%s/%s", VT_PATH_MAX - 1, parent,
-			 borg ? KEPT_SEGMENTS : KEPT_PACKS, stamp);
+		files_name_kept(parent, borg ? KEPT_SEGMENTS : KEPT_PACKS, plan->kept_at);
 }
 
 int backup_plan_repair(struct backup_repository *r, struct vt_outcome *state,
@@ -128,17 +113,17 @@ int backup_plan_repair(struct backup_repository *r, struct vt_outcome *state,
 	const struct object_ids *bad = &r->findings->bad;
 	if (bad->count == OBJECT_IDS_MAX)
 		return vt_fail(fail, -E2BIG,
-			       "%d or more files are damaged, so the disk is failing. Begin a new "
-			       "repository, as \"Damage\" in " BACKUP_GUIDE " describes",
+			       "%d or more files are damaged, so the disk is "
+			       "failing. " BACKUP_BEGIN_ANEW,
 			       OBJECT_IDS_MAX);
-	for (size_t i = 0; i < bad->count && is_local(r); i++)
+	for (size_t i = 0; i < bad->count && backup_is_local(&r->conf); i++)
 		if (confirm_file(r, bad->id[i], fail) < 0)
 			return fail->code;
 	plan->bad_files = bad->count;
 	plan->missing_files = r->findings->missing.count;
 	plan->takes_whole_files =
 	    r->conf.engine == BACKUP_RESTIC && bad->count > 0 && !can_salvage_packs(r);
-	if (plan->takes_whole_files && !is_local(r))
+	if (plan->takes_whole_files && !backup_is_local(&r->conf))
 		return vt_fail(fail, -ENOTSUP,
 			       "this restic cannot take a damaged file out. On the repository's "
 			       "machine, move data/%.2s/%s out of its folder, and then run `vmtwin "

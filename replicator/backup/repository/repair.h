@@ -17,7 +17,7 @@ struct backup_repair {
 	bool takes_whole_files;	 /* restic before 0.17 cannot save the sound rest of a file */
 	size_t foreign_archives; /* archives that this pair has not made */
 	/* The folder that keeps the replaced files, or "" if none can be kept. */
-	char kept_at[VT_PATH_MAX + 64];
+	char kept_at[BACKUP_KEPT_TEXT];
 };
 
 /*

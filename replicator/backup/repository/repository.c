@@ -6,9 +6,11 @@
 #include <string.h>
 #include <sys/mount.h>
 #include <sys/stat.h>
+#include <sys/vfs.h>
 #include <unistd.h>
 
 #include "backup/repository/internal.h"
+#include "backup/repository/save.h"
 #include "base/os/mount.h"
 #include "base/os/spawn.h"
 #include "base/paths.h"
@@ -148,7 +150,7 @@ int backup_probe(struct backup_repository *r, struct vt_fail *fail)
 	call.words = r->conf.engine == BACKUP_BORG ? ARGV("list", "--bypass-lock", "--short")
 						   : ARGV("cat", RESTIC_READS, "config");
 	int rc = engine_run(&call, fail);
-	if (rc == 0 && r->conf.target[0] == '/' && access(r->conf.target, W_OK) < 0)
+	if (rc == 0 && backup_is_local(&r->conf) && access(r->conf.target, W_OK) < 0)
 		return vt_fail(fail, -errno,
 			       "%s cannot write to %s: %s; check how it is mounted there",
 			       backup_host_name(), r->conf.shown, strerror(errno));
@@ -168,7 +170,7 @@ int backup_mount(struct backup_mount *m, const struct backup_repository *r,
 		 struct vt_fail *fail)
 {
 	bool borg = r->conf.engine == BACKUP_BORG;
-	*m = (struct backup_mount){.pid = 0};
+	*m = (struct backup_mount){.repository = r, .point = *point};
 	snprintf(m->at, sizeof m->at, "%s", at);
 	snprintf(m->directory, sizeof m->directory, "%s%s%.8s", at, borg ? "" : "/ids/",
 		 borg ? "" : point->id);
@@ -193,6 +195,34 @@ int backup_mount(struct backup_mount *m, const struct backup_repository *r,
 		return vt_fail(fail, -EIO, "%s has mounted nothing",
 			       backup_engine_names[r->conf.engine]);
 	return rc;
+}
+
+/*
+ * Neither engine reports damage in a mount: borg ends, and restic only fails the read. So the point
+ * is read once more to find the reason, if that takes little time.
+ */
+int backup_mount_check(const struct backup_mount *m, bool suspected, struct vt_fail *fail)
+{
+	struct statfs unused;
+	struct backup_point point = m->point;
+	enum backup_engine engine = m->repository->conf.engine;
+	bool ended = statfs(m->at, &unused) != 0 || vt_mount_at(m->at, NULL, 0, NULL) != 1;
+	if (!ended && !(suspected && engine == BACKUP_RESTIC))
+		return 0;
+	bool is_read = backup_is_small(&(struct backup_points){&point, 1});
+	if (is_read && backup_read_point(m->repository, &point, fail) < 0)
+		return fail->code;
+	if (ended)
+		return vt_fail(fail, -EIO,
+			       "%s mount has ended, as it does if the backup is damaged or the "
+			       "repository is not reached; run `vmtwin backup --check`",
+			       backup_engine_names[engine]);
+	if (!is_read)
+		fprintf(stderr,
+			"If a file of %s has given an input/output error, that backup is damaged; "
+			"run `vmtwin backup --check`\n",
+			point.name);
+	return 0;
 }
 
 void backup_unmount(struct backup_mount *m)

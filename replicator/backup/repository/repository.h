@@ -67,6 +67,12 @@ bool backup_is_of(const struct backup_point *point, const struct backup_vm *vm);
  */
 bool backup_has_no_good_successor(const struct backup_points *points,
 				  const struct backup_point *point);
+/*
+ * Returns the moment of this pair's last point of the VM that is good and undamaged, and not later
+ * than `until`. Returns 0 if there is none.
+ */
+time_t backup_last_whole(const struct backup_points *points, const struct backup_vm *vm,
+			 time_t until);
 /* Returns the number of good points that have this VM's name, but belong to other VMs. */
 size_t backup_count_namesakes(const struct backup_points *points, const struct backup_vm *vm);
 /*
@@ -115,6 +121,7 @@ struct backup_repository {
 	/* Set by a reading: */
 	struct backup_findings *findings; /* private */
 	struct backup_foreign_archives damaged_foreign;
+	bool unreadable; /* its disk cannot read some file */
 };
 
 /*
@@ -163,15 +170,24 @@ struct backup_mount {
 	/* private */
 	char at[VT_PATH_MAX];
 	pid_t pid;
+	const struct backup_repository *repository;
+	struct backup_point point;
 };
 /*
  * Mounts the point read-only at mount->directory, which is `at` or below it. `at` is created, and
  * backup_unmount() removes it. If for_all is true, every user who can reach `at` may read all of
- * the point, so protect its parent. Returns 0, or a negative errno with a message in `fail`.
+ * the point, so protect its parent. `r` must outlast the mount. Returns 0, or a negative errno with
+ * a message in `fail`.
  */
 int backup_mount(struct backup_mount *mount, const struct backup_repository *r,
 		 const struct backup_point *point, const char *at, bool for_all,
 		 struct vt_fail *fail);
+/*
+ * Checks that the mount has delivered all that was read from it. `suspected` says that a reader has
+ * failed. Returns 0, or a negative errno with a message in `fail`: -EUCLEAN if the point is
+ * damaged.
+ */
+int backup_mount_check(const struct backup_mount *mount, bool suspected, struct vt_fail *fail);
 /* Kills the engine that serves the mount, unmounts it, and removes the mount point. */
 void backup_unmount(struct backup_mount *mount);
 

@@ -181,7 +181,7 @@ static int save_with_borg(struct backup_save *s, const char *directory, struct v
 	/* An interrupted command still has its turn, so it may delete the archive. */
 	const struct backup_tick *tick = s->repository->tick;
 	s->repository->tick = rc == -EINTR ? NULL : tick;
-	if (rc == -EUCLEAN || (rc < 0 && s->damaged))
+	if (rc == -EUCLEAN || (rc < 0 && (s->damaged || s->unchecked)))
 		backup_delete(s->repository, &s->point, NULL);
 	s->repository->tick = tick;
 	return rc;

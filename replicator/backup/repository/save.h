@@ -9,7 +9,20 @@
 #define VMTWIN_BACKUP_REPOSITORY_SAVE_H
 
 #include "backup/repository/repository.h"
+#include "base/paths.h"
 #include "base/report/outcome.h"
+
+/* The way out of a repository that cannot be repaired. */
+#define BACKUP_BEGIN_ANEW                                                                      \
+	"Begin a new repository on a sound disk: write its address into " VT_BACKUP_CONF       \
+	" on both hosts, and run `vmtwin backup --init`. For the old backups, see \"Damage\" " \
+	"in " BACKUP_GUIDE
+/* Follows the description of damage that comes and goes. */
+#define BACKUP_UNRELIABLE                                                                       \
+	", so the fault is probably not on the disk. Check the cables, the disk's adapter and " \
+	"the memory of both machines, and then run `vmtwin backup --check`"
+/* The size of the path of a folder in which a repair keeps files. */
+#define BACKUP_KEPT_TEXT (VT_PATH_MAX + 64)
 
 /* ---- write.c ---- */
 
@@ -27,6 +40,7 @@ struct backup_save {
 	struct backup_repository *repository;
 	struct backup_point point; /* the caller sets unit, uuid and moment */
 	bool damaged;		   /* the repository may lack data that its points name */
+	bool unchecked;		   /* the last reading of the repository has failed */
 	bool reads_back;	   /* the point stays only if all of it can be read */
 	/* Is called when the engine has read the files. Only if it returns 0 is there a point. */
 	int (*confirm)(void *ctx, struct vt_fail *fail);

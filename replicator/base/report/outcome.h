@@ -16,15 +16,16 @@
 
 /*
  * Each kind of outcome in this table is stored, sent to the other host, shown in JSON, and deleted
- * with its unit. The columns are the kind, its file's suffix, its key in JSON, and for a failure
- * the success that ends it (VT_OUTCOMES: none). A read-back concerns the repository, so all units
- * have the same one.
+ * with its unit. The columns are the kind, its file's suffix, its key in JSON, and the kind whose
+ * next outcome ends it (VT_OUTCOMES: none). VT_DAMAGED_BACKUP says that the last good backup cannot
+ * be restored, nor any other. A read-back concerns the repository, so all units have the same one.
  */
-#define VT_OUTCOME_TABLE(ROW)                                            \
-	ROW(VT_GOOD_BACKUP, "backup", "good", VT_OUTCOMES)               \
-	ROW(VT_FAILED_BACKUP, "failed_backup", "failed", VT_GOOD_BACKUP) \
-	ROW(VT_LAST_DRILL, "drill", "drill", VT_OUTCOMES)                \
-	ROW(VT_READ_BACK, "read_back", "read_back", VT_OUTCOMES)         \
+#define VT_OUTCOME_TABLE(ROW)                                               \
+	ROW(VT_GOOD_BACKUP, "backup", "good", VT_DAMAGED_BACKUP)            \
+	ROW(VT_DAMAGED_BACKUP, "damaged_backup", "damaged", VT_GOOD_BACKUP) \
+	ROW(VT_FAILED_BACKUP, "failed_backup", "failed", VT_GOOD_BACKUP)    \
+	ROW(VT_LAST_DRILL, "drill", "drill", VT_OUTCOMES)                   \
+	ROW(VT_READ_BACK, "read_back", "read_back", VT_OUTCOMES)            \
 	ROW(VT_FAILED_READ_BACK, "failed_read_back", "failed_read_back", VT_READ_BACK)
 
 #define VT_OUTCOME_KIND(kind, ...) kind,

@@ -23,25 +23,24 @@ static void record(struct backup *b, enum vt_outcome_kind kind, time_t when, con
 
 static bool is_recorded(const struct backup *b)
 {
-	struct vt_outcome last;
-	return vt_outcome_load(b->job.subject, VT_GOOD_BACKUP, &last) &&
-	       backup_is_fresh(&b->repository.conf, last.time, time(NULL));
+	return backup_is_fresh(&b->repository.conf, backup_last_good(b->job.subject), time(NULL));
 }
 
 /*
  * Returns true if the unit has a backup of this night. The repository is searched too, because the
- * host that made the backup may have died before it could record it. In a damaged repository that
- * host may not have read it back either, so there it does not count.
+ * host that made the backup may have died before it could record it. In a repository that is
+ * damaged or unchecked, that host may not have read it back either, so there it does not count.
  */
 static bool has_fresh_point(struct backup *b)
 {
 	const struct backup_points *points = &b->repository.points;
 	const struct backup_vm vm = backup_vm_of(b->unit);
+	bool trusted = !b->reading.damage && !backup_is_unchecked(b);
 	time_t fresh = 0;
 	backup_identify(&b->repository, &vm);
 	for (size_t i = 0; i < points->count; i++) {
 		const struct backup_point *p = &points->point[i];
-		if (p->own && p->good && !b->reading.damage && backup_is_of(p, &vm) &&
+		if (p->own && p->good && trusted && backup_is_of(p, &vm) &&
 		    backup_is_fresh(&b->repository.conf, p->moment, time(NULL)))
 			fresh = p->moment;
 	}
@@ -58,7 +57,8 @@ static enum exit_code failed(const struct backup *b, const char *why)
 /* A damaged repository is not pruned: `keep` would delete whole backups and retain damaged ones. */
 static bool may_prune(const struct backup *b)
 {
-	return backup_prunes(&b->repository.conf) && b->reading.damage <= VT_DAMAGE_HEALED;
+	return backup_prunes(&b->repository.conf) && b->reading.damage <= VT_DAMAGE_HEALED &&
+	       !b->repository.unopened;
 }
 
 /* Tries to remove the cause of `error`. Returns true if a second attempt may succeed. */

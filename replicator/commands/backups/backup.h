@@ -70,6 +70,10 @@ int backup_make_point(struct backup *b, const struct vt_unitconf *unit, struct v
 /* Records a result of the unit for `vmtwin status`. Prints a warning if that fails. */
 void backup_record(const struct backup *b, const char *unit, enum vt_outcome_kind kind,
 		   struct vt_outcome outcome);
+/* Returns the moment of the unit's last good backup, or 0 if none is recorded or left. */
+time_t backup_last_good(const char *unit);
+/* Returns true if the last attempt to read the repository back has failed. */
+bool backup_is_unchecked(const struct backup *b);
 /*
  * Lists the repository's points at the beginning of a turn. Once in a run it also reads back the
  * night's share of the data, if that is due. Returns 0, or a negative errno with `fail` set if the
@@ -113,6 +117,12 @@ enum exit_code backup_check_and_repair(struct backup *b, const struct backup_con
 
 /* ---- backup_repair.c. The caller must have the turn and the list of points ---- */
 
+/*
+ * Searches for files that the repository's disk cannot read and, after confirmation, takes them
+ * out. It also works without the list of points, in which case `listed` is false. Returns an exit
+ * code.
+ */
+enum exit_code backup_rescue(struct backup *b, bool listed, const struct backup_consent *consent);
 /*
  * Reads back the whole repository and, after confirmation, has the engine remove damaged data.
  * Returns an exit code.

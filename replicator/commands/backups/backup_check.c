@@ -5,6 +5,7 @@
 
 #include "base/conf/digest.h"
 #include "commands/backups/backup.h"
+#include "monitoring/status/backups.h"
 
 void backup_record(const struct backup *b, const char *unit, enum vt_outcome_kind kind,
 		   struct vt_outcome outcome)
@@ -47,6 +48,40 @@ static void load_reading(struct backup *b)
 	snprintf(b->reading.source, sizeof b->reading.source, "%s", source);
 }
 
+bool backup_is_unchecked(const struct backup *b)
+{
+	return newest(b, VT_FAILED_READ_BACK).order > newest(b, VT_READ_BACK).order;
+}
+
+time_t backup_last_good(const char *unit)
+{
+	struct status_backups recorded;
+	status_backups_load(&recorded, unit, "");
+	return status_good_backup_time(&recorded);
+}
+
+/* If the unit's last good backup is damaged or gone, an earlier one takes its place, or none. */
+static void correct_last_good(struct backup *b, const char *unit)
+{
+	const struct backup_vm vm = backup_vm_of(unit);
+	time_t recorded = backup_last_good(unit);
+	if (!recorded)
+		return;
+	backup_identify(&b->repository, &vm);
+	time_t whole = backup_last_whole(&b->repository.points, &vm, recorded);
+	if (!whole)
+		backup_record(b, unit, VT_DAMAGED_BACKUP, (struct vt_outcome){.time = recorded});
+	else if (whole != recorded)
+		backup_record(b, unit, VT_GOOD_BACKUP, (struct vt_outcome){.time = whole});
+}
+
+static void record_reading(struct backup *b)
+{
+	record_for_all(b, VT_READ_BACK, &b->reading);
+	for (int i = 0; i < b->unit_count && b->reading.damage > VT_DAMAGE_HEALED; i++)
+		correct_last_good(b, b->units[i]);
+}
+
 static bool report(struct backup *b, int rc, const struct vt_fail *fail)
 {
 	const struct backup_points *points = &b->repository.points;
@@ -58,7 +93,7 @@ static bool report(struct backup *b, int rc, const struct vt_fail *fail)
 		vt_error(EX_FAILED, "the repository was not read back: %s", fail->text);
 		return false;
 	}
-	record_for_all(b, VT_READ_BACK, &b->reading);
+	record_reading(b);
 	if (b->reading.damage)
 		printf("%s\n", b->reading.text);
 	for (size_t i = 0; i < points->count; i++)
@@ -99,12 +134,15 @@ bool backup_reassess(struct backup *b)
 
 int backup_record_damage(struct backup *b, const char *what, struct vt_fail *fail)
 {
-	vt_fail(fail, -EUCLEAN, "the repository is damaged: %s; see \"Damage\" in " BACKUP_GUIDE,
+	vt_fail(fail, -EUCLEAN,
+		"the repository is damaged: %s. Check its disks and cables, and then run `vmtwin "
+		"backup --repair`. If that does not help, begin a new repository; see \"Damage\" "
+		"in " BACKUP_GUIDE,
 		what);
 	b->reading.time = time(NULL);
 	b->reading.damage = VT_DAMAGE_INSIDE;
 	snprintf(b->reading.text, sizeof b->reading.text, "%s", fail->text);
-	record_for_all(b, VT_READ_BACK, &b->reading);
+	record_reading(b);
 	return fail->code;
 }
 
@@ -149,10 +187,7 @@ static enum exit_code begin_check(struct backup *b)
 	if (backup_take_turn(b, b->unit_count > 0 ? b->units[0] : "", &fail) < 0)
 		return vt_error(EX_FAILED, "%s", fail.text);
 	load_reading(b);
-	if (list(b, &fail) == 0)
-		return EX_DONE;
-	backup_end_turn(b);
-	return vt_error(EX_FAILED, "%s", fail.text);
+	return EX_DONE;
 }
 
 static enum exit_code end_check(struct backup *b, enum exit_code code)
@@ -163,14 +198,28 @@ static enum exit_code end_check(struct backup *b, enum exit_code code)
 
 enum exit_code backup_check(struct backup *b, bool deletes)
 {
+	struct vt_fail fail = {0};
 	enum exit_code code = begin_check(b);
 	if (code != EX_DONE)
 		return code;
-	if (deletes)
+	if (list(b, &fail) < 0)
+		code = vt_error(EX_FAILED, "%s", fail.text);
+	else if (deletes)
 		code = backup_delete_damaged(b);
 	else if (!backup_read_back_and_report(b, true))
 		code = EX_FAILED;
 	return end_check(b, code);
+}
+
+static enum exit_code list_and_repair(struct backup *b, const struct backup_consent *consent)
+{
+	struct vt_fail fail = {0};
+	int rc = list(b, &fail);
+	if (rc < 0 && rc != -EUCLEAN)
+		return vt_error(EX_FAILED, "%s", fail.text);
+	if (backup_rescue(b, rc == 0, consent) != EX_DONE)
+		return EX_FAILED;
+	return backup_repair_damage(b, consent);
 }
 
 enum exit_code backup_check_and_repair(struct backup *b, const struct backup_consent *consent)
@@ -178,5 +227,5 @@ enum exit_code backup_check_and_repair(struct backup *b, const struct backup_con
 	enum exit_code code = begin_check(b);
 	if (code != EX_DONE)
 		return code;
-	return end_check(b, backup_repair_damage(b, consent));
+	return end_check(b, list_and_repair(b, consent));
 }

@@ -75,11 +75,13 @@ enum exit_code backup_print_list(struct backup_repository *r, const char *unit, 
 		       may_be_renamed ? "; if the VM had another name, see `vmtwin backup --list`"
 				      : "");
 	if (!json && namesakes > 0)
-		printf("Backups of other VMs that were called %s: %zu; `vmtwin backup --list` shows "
+		printf("Backups of other VMs that were called %s: %zu; `vmtwin backup --list` "
+		       "shows "
 		       "them\n",
 		       unit, namesakes);
 	if (r->unopened)
-		vt_error(EX_DONE, "a backup is damaged, so this list may be incomplete; run `vmtwin "
-				  "backup --check`");
+		vt_error(EX_DONE,
+			 "a backup is damaged, so this list may be incomplete; run `vmtwin "
+			 "backup --check`");
 	return EX_DONE;
 }

@@ -121,7 +121,7 @@ static int close_view(void *ctx, struct vt_fail *fail)
  */
 static bool reads_back(const struct backup *b)
 {
-	return b->reading.damage ||
+	return b->reading.damage || b->save.unchecked ||
 	       (b->repository.conf.engine == BACKUP_BORG && backup_is_day_of(b->unit, time(NULL)));
 }
 
@@ -139,6 +139,7 @@ int backup_make_point(struct backup *b, const struct vt_unitconf *unit, struct v
 	b->save = (struct backup_save){.repository = &b->repository,
 				       .point.moment = b->view.moment,
 				       .damaged = b->reading.damage > VT_DAMAGE_HEALED,
+				       .unchecked = backup_is_unchecked(b),
 				       .confirm = close_view,
 				       .ctx = b};
 	b->save.reads_back = reads_back(b);

@@ -7,12 +7,99 @@
 #include <unistd.h>
 
 #include "backup/repository/repair.h"
+#include "backup/repository/rescue.h"
 #include "commands/backups/backup.h"
 #include "commands/job/ask.h"
 
 #define NOT_REPAIRED "the repository was not repaired: "
 
 /* ---- --repair -------------------------------------------------------------------------------- */
+
+/* The engine's own advice for damage is --check, which would lead back here. */
+static enum exit_code engine_failed(const struct vt_fail *fail)
+{
+	if (fail->code == -EUCLEAN)
+		return vt_error(EX_FAILED,
+				NOT_REPAIRED "the damage stops the repair too. " BACKUP_BEGIN_ANEW);
+	return vt_error(EX_FAILED, NOT_REPAIRED "%s", fail->text);
+}
+
+static enum exit_code need_owners(const struct backup_repository *r,
+				  const struct backup_consent *consent, size_t *foreign_archives)
+{
+	struct vt_fail fail = {0};
+	if (backup_count_foreign(r, foreign_archives, &fail) < 0)
+		return engine_failed(&fail);
+	if (*foreign_archives > 0 && !consent->shared)
+		return vt_error(EX_FAILED,
+				NOT_REPAIRED
+				"it has archives that this pair has not made (%zu), and the repair "
+				"may take data from them too. Ask their owners, and then run "
+				"`vmtwin backup --repair --shared`",
+				*foreign_archives);
+	return EX_DONE;
+}
+
+static enum exit_code confirm(const struct backup_repository *r,
+			      const struct backup_consent *consent)
+{
+	struct vt_fail fail = {0};
+	if (ask_for_name("repository", r->conf.shown, consent->yes) != EX_DONE)
+		return EX_FAILED;
+	/* The turn may have ended while the person was thinking. */
+	if (r->tick && r->tick->on_tick(r->tick->ctx, &fail) < 0)
+		return vt_error(EX_FAILED, NOT_REPAIRED "%s", fail.text);
+	return EX_DONE;
+}
+
+static void print_rescue(const struct backup_repository *r, const struct rescue *plan)
+{
+	printf("\nThe disk of %s cannot read these files:\n", r->conf.shown);
+	for (size_t i = 0; i < plan->count; i++)
+		printf("- %s %s.\n", plan->file[i],
+		       rescue_kind_of(r->conf.engine, plan->file[i]) == RESCUE_BY_COPY
+			   ? "would be replaced by a copy of its readable sectors"
+			   : "would be taken out");
+	printf("They are kept in %s. A disk with bad sectors should be replaced soon.\n\n",
+	       plan->kept_at);
+}
+
+enum exit_code backup_rescue(struct backup *b, bool listed, const struct backup_consent *consent)
+{
+	struct backup_repository *r = &b->repository;
+	struct rescue plan;
+	struct vt_fail fail = {0};
+	printf("searching %s for files that cannot be read\n", r->conf.shown);
+	if (rescue_plan(r, listed, &plan, &fail) < 0)
+		return vt_error(EX_FAILED, NOT_REPAIRED "%s", fail.text);
+	if (plan.count == 0 && !listed)
+		return vt_error(EX_FAILED,
+				NOT_REPAIRED "its list of backups is lost. " BACKUP_BEGIN_ANEW);
+	if (plan.count == 0)
+		return EX_DONE;
+	/* This keeps pruning away, also if the repair is interrupted. */
+	if (b->reading.damage != VT_DAMAGE_INSIDE)
+		backup_record_damage(b, "its disk cannot read some files", &fail);
+	if (!listed && !consent->shared)
+		return vt_error(
+		    EX_FAILED, NOT_REPAIRED
+		    "without its list, vmtwin cannot tell whether other machines use it "
+		    "too. If they do, ask their owners. Then run `vmtwin backup --repair "
+		    "--shared`");
+	if (listed && need_owners(r, consent, &(size_t){0}) != EX_DONE)
+		return EX_FAILED;
+	print_rescue(r, &plan);
+	if (confirm(r, consent) != EX_DONE)
+		return EX_FAILED;
+	if (rescue_files(r, &plan, &fail) < 0)
+		return vt_error(EX_FAILED, NOT_REPAIRED "%s", fail.text);
+	printf("the unreadable files are in %s; while they stay there, their sectors are not used "
+	       "again\n",
+	       plan.kept_at);
+	if (backup_list(r, &fail) < 0)
+		return engine_failed(&fail);
+	return EX_DONE;
+}
 
 static void print_plan(const struct backup_repository *r, const struct backup_repair *plan)
 {
@@ -49,25 +136,21 @@ static enum exit_code repair(struct backup *b, const struct backup_consent *cons
 	struct backup_repository *r = &b->repository;
 	struct backup_repair plan = {.bad_files = 0};
 	struct vt_fail fail = {0};
-	if (backup_count_foreign(r, &plan.foreign_archives, &fail) < 0)
-		return vt_error(EX_FAILED, NOT_REPAIRED "%s", fail.text);
-	if (plan.foreign_archives > 0 && !consent->shared)
+	if (r->unreadable)
 		return vt_error(EX_FAILED,
 				NOT_REPAIRED
-				"it has archives that this pair has not made (%zu), and the repair "
-				"may take data from them too. Ask their owners, and then run "
-				"`vmtwin backup --repair --shared`",
-				plan.foreign_archives);
+				"%s stops at a file that it cannot read. " BACKUP_BEGIN_ANEW,
+				backup_engine_names[r->conf.engine]);
+	if (need_owners(r, consent, &plan.foreign_archives) != EX_DONE)
+		return EX_FAILED;
 	printf("reading all of it a second time, to be sure\n");
 	if (backup_plan_repair(r, &b->reading, &plan, &fail) < 0)
-		return vt_error(EX_FAILED, NOT_REPAIRED "%s", fail.text);
+		return engine_failed(&fail);
 	print_plan(r, &plan);
-	if (ask_for_name("repository", r->conf.shown, consent->yes) != EX_DONE)
+	if (confirm(r, consent) != EX_DONE)
 		return EX_FAILED;
-	/* The turn may have ended while the person was thinking. */
-	if ((r->tick && r->tick->on_tick(r->tick->ctx, &fail) < 0) ||
-	    backup_repair(r, &plan, &fail) < 0)
-		return vt_error(EX_FAILED, NOT_REPAIRED "%s", fail.text);
+	if (backup_repair(r, &plan, &fail) < 0)
+		return engine_failed(&fail);
 	printf("the damaged data is taken out\n");
 	if (plan.kept_at[0] && access(plan.kept_at, F_OK) == 0)
 		printf("the replaced files are in %s; delete them when all is well\n",
@@ -82,7 +165,7 @@ static enum exit_code reindex(struct backup *b)
 {
 	struct vt_fail fail = {0};
 	if (backup_reindex(&b->repository, &fail) < 0)
-		return vt_error(EX_FAILED, "the index was not made anew: %s", fail.text);
+		return engine_failed(&fail);
 	return EX_DONE;
 }
 

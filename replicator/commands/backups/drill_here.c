@@ -10,6 +10,7 @@
 #include "backup/repository/repository.h"
 #include "base/conf/conffile.h"
 #include "base/os/dir.h"
+#include "base/os/domain_files.h"
 #include "base/os/pidfd.h"
 #include "base/os/read_file.h"
 #include "base/report/unit_log.h"
@@ -185,6 +186,8 @@ static void close_source(struct source *s, struct drill *d)
 		if (d->end.code != -ECANCELED && d->end.code != -EINTR)
 			vt_fail(&d->end, -ESTALE, "%s", why.text);
 	}
+	if (s->has_mount && !d->judged && backup_mount_check(&s->mount, false, &why) < 0)
+		d->end = why;
 	if (s->has_mount && d->end_fd > 0)
 		close(d->end_fd);
 	if (s->has_mount)
@@ -226,7 +229,7 @@ static void report_event(const struct drill *d, enum drill_event event, const ch
 		printf("  to look inside, run `%s` or `%s` on %s\n  to end it and lose its "
 		       "changes, press Ctrl-C or run `%s`\n",
 		       VT_SHELL("virt-viewer", "--attach", name),
-		       VT_SHELL("virsh", "console", name), host,
+		       VT_SHELL("virsh", "console", VT_DOMAIN_HERE(name)), host,
 		       VT_SHELL("vmtwin", "drill", d->unit, "--end"));
 }
 

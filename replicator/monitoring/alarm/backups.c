@@ -43,14 +43,14 @@ enum alarm_answer alarm_backup_missing(struct alarm_case *c)
 {
 	char time[ALARM_TIME_TEXT];
 	const struct status_backups *b = backups_of(c->unit);
-	const struct vt_outcome *good = &b->last[VT_GOOD_BACKUP],
-				*failed = status_outcome(b, VT_FAILED_BACKUP);
+	const struct vt_outcome *failed = status_outcome(b, VT_FAILED_BACKUP);
+	int64_t good_time = status_good_backup_time(b);
 	int64_t now = c->site->now, fresh_s = b->max_age_s - b->max_age_s / ROUND_PARTS;
 	if (!b->since)
 		return not_wanted(c, "Backups");
-	if (good->time && llabs(now - good->time) < fresh_s) {
+	if (good_time && llabs(now - good_time) < fresh_s) {
 		alarm_append_text(&c->event, "%s has a good backup again, of %s.", b->unit,
-				  alarm_time_text(good->time, 0, time));
+				  alarm_time_text(good_time, 0, time));
 		return ALARM_NO;
 	}
 	if (!round_is_overdue(c->site, b))
@@ -58,10 +58,10 @@ enum alarm_answer alarm_backup_missing(struct alarm_case *c)
 	c->delay = ALARM_SLOW;
 	VT_SHELL_TO(c->event.command, sizeof c->event.command, "vmtwin", "backup", b->unit);
 	alarm_append_text(&c->event,
-			  good->time ? "%s has had no good backup since %s."
-				     : "%s has no good backup, although backups have been "
-				       "configured since %s.",
-			  b->unit, alarm_time_text(good->time ? good->time : b->since, 0, time));
+			  good_time ? "%s has had no good backup since %s."
+				    : "%s has no good backup, although backups have been "
+				      "configured since %s.",
+			  b->unit, alarm_time_text(good_time ? good_time : b->since, 0, time));
 	if (b->task[VT_TASK_BACKUP].host[0])
 		alarm_append_text(&c->event, " One is still running on %s.",
 				  b->task[VT_TASK_BACKUP].host);

@@ -50,9 +50,15 @@ bool status_backups_exist(const struct status_backups *b)
 	return any;
 }
 
+int64_t status_good_backup_time(const struct status_backups *b)
+{
+	const struct vt_outcome *good = &b->last[VT_GOOD_BACKUP];
+	return b->last[VT_DAMAGED_BACKUP].order > good->order ? 0 : good->time;
+}
+
 int64_t status_backup_awaited_since(const struct status_backups *b)
 {
-	return b->since ? MAX(b->since, b->last[VT_GOOD_BACKUP].time) : 0;
+	return b->since ? MAX(b->since, status_good_backup_time(b)) : 0;
 }
 
 /* A time far in the future is that of a wrong clock, and must not silence the alarm. */
@@ -151,15 +157,19 @@ static void end_line(FILE *out, const struct vt_outcome *failed, int64_t now)
 
 static void print_backup(FILE *out, const struct status_backups *b, int64_t now)
 {
-	const struct vt_outcome *good = &b->last[VT_GOOD_BACKUP],
+	const struct vt_outcome *damaged = status_outcome(b, VT_DAMAGED_BACKUP),
 				*failed = status_outcome(b, VT_FAILED_BACKUP);
-	if (!b->since && !good->time && !failed)
+	int64_t good_time = status_good_backup_time(b);
+	if (!b->since && !good_time && !damaged && !failed)
 		return;
-	fprintf(out, "backup of %s: %s%s", b->unit,
-		status_backup_is_overdue(b, now) ? "OVERDUE, " : "",
-		good->time ? "last good one " : "no good one yet");
-	if (good->time)
-		print_time(out, good->time, now);
+	fprintf(out, "backup of %s: %s", b->unit,
+		status_backup_is_overdue(b, now) ? "OVERDUE, " : "");
+	if (good_time) {
+		fputs("last good one ", out);
+		print_time(out, good_time, now);
+	} else {
+		fputs(damaged ? "DAMAGED, no good one is left" : "no good one yet", out);
+	}
 	end_line(out, failed, now);
 }
 

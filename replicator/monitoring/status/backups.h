@@ -27,6 +27,8 @@ void status_backups_load(struct status_backups *b, const char *unit, const char 
 void status_backups_add(struct status_backups *b, const struct status_backups *other);
 /* Returns true if a backup or drill is configured, has been done, or is running. */
 bool status_backups_exist(const struct status_backups *b);
+/* Returns the moment of the last good backup, or 0 if there is none, or none is left. */
+int64_t status_good_backup_time(const struct status_backups *b);
 /*
  * Returns since when the next good backup has been awaited: the later of the last one and the time
  * of configuration. Returns 0 if backups are not configured.

@@ -21,6 +21,9 @@ back_up() {
 	point=$(points | tail -n 1)
 	mv "$world/before.log" "$world/$point.log"
 }
+can_fetch() { # POINT, of $engine
+	by_hand "$(second)" "$([ "$engine" = borg ] && echo "borg extract --dry-run ::$1" || echo "restic dump --tag good,$1 latest /") >/dev/null"
+}
 has_point() { follows "$world/$point.log"; }
 has_gone_back() { not nothing_lost; }
 

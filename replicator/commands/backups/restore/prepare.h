@@ -10,7 +10,8 @@ struct restore_files {
 	const char *directory; /* where they will be */
 	bool new_vm;	  /* they become a new VM, which must not write outside its directory */
 	const char *copy; /* the name of a VM with an identity of its own, or NULL */
-	/* For a restore in place: the UUID that the backup must have, whatever its name. May be NULL. */
+	/* For a restore in place: the UUID that the backup must have, whatever its name. May be
+	 * NULL. */
 	const char *uuid;
 	unsigned qemu_major; /* of this host, as vm_disk_tune() takes it */
 	char domain[128];    /* the name that is expected; afterwards the one that the VM has */

@@ -10,6 +10,11 @@
 #define ID(c) c "123456789abcdef0123456789abcdef0123456789abcdef0123456789abcdef"
 #define CLOSED "\nConnection closed by remote host. Is borg working on the server?\n"
 #define TRACE "Traceback (most recent call last):\n  File \"x.py\"\n    raise IntegrityError\n"
+#define MOVED "Warning: The repository at location /r was previously located at /s\n[yN] "
+#define RETRY(file, why) "Load(<" file ">, 0, 0) returned error, retrying after 1s: " why "\n"
+#define BAD_PACK RETRY("data/a123456789", "read /r/data/a1/" ID("a") ": input/output error")
+#define THRICE(text) text text text
+#define TEN_TIMES(text) THRICE(THRICE(text)) text
 
 static void failures_name_a_remedy(void **state)
 {
@@ -44,6 +49,16 @@ static void failures_name_a_remedy(void **state)
 	    {"borg = ops@nas:vms", "Remote: Permission denied, please try again." CLOSED, -EIO,
 	     "`ssh-copy-id ops@nas`"},
 	    {"borg = ops@nas:vms", CLOSED, -EIO, "`ssh ops@nas`"},
+	    {"restic = sftp:ops@nas:vms",
+	     THRICE(RETRY("data/a123456789", "sftp: \"Failure\" (SSH_FX_FAILURE)")), -EUCLEAN,
+	     "--check"},
+	    {"restic = /r", "Fatal: circuit breaker open for file <data/a123456789>", -EUCLEAN,
+	     "--check"},
+	    {"restic = /r", "cannot dump file: path \"/unit.conf\" not found in snapshot", -ENOENT,
+	     "no such file"},
+	    {"borg = /r", MOVED "no\nAborting.\nRepository access aborted", -EIO,
+	     "another address"},
+	    {"borg = /r", MOVED "yes\nOSError: [Errno 5] Input/output error", -EUCLEAN, "--check"},
 	    {"command = /save", "No space left on device", -EIO, "it: No space"},
 	};
 	static struct backup_conf conf;
@@ -123,6 +138,33 @@ static void only_bad_packs_are_taken_out(void **state)
 	assert_string_equal(ids.id[0], ID("a"));
 }
 
+static void an_unreadable_file_is_recognised(void **state)
+{
+	static struct object_ids ids;
+	(void)state;
+	assert_true(output_reports_unreadable(TRACE "OSError: [Errno 5] Input/output error\n"));
+	assert_true(output_reports_unreadable(THRICE(BAD_PACK)));
+	assert_false(output_reports_unreadable(BAD_PACK "Pack ID does not match"));
+	assert_false(
+	    output_reports_unreadable(TEN_TIMES(RETRY("data/a123456789", "connection refused"))));
+	assert_false(output_reports_unreadable_index(THRICE(BAD_PACK)));
+	assert_true(output_reports_unreadable_index(
+	    THRICE(RETRY("index/a123456789", "input/output error"))));
+	output_parse_ids(THRICE(BAD_PACK), OUTPUT_UNREADABLE_PACK, &ids);
+	assert_int_equal(ids.count, 1);
+	assert_string_equal(ids.id[0], "a1234567");
+}
+
+/* restic 0.14 lists the other snapshots when it has given one up after ten retries. */
+static void only_retries_of_one_file_are_endless(void **state)
+{
+	(void)state;
+	assert_false(output_reports_endless_retries(TEN_TIMES(BAD_PACK)));
+	assert_false(output_reports_endless_retries(
+	    TEN_TIMES(BAD_PACK) RETRY("data/b123456789", "input/output error")));
+	assert_true(output_reports_endless_retries(TEN_TIMES(BAD_PACK) BAD_PACK));
+}
+
 int main(void)
 {
 	static const struct CMUnitTest tests[] = {
@@ -131,6 +173,8 @@ int main(void)
 	    cmocka_unit_test(bad_entries_have_a_place),
 	    cmocka_unit_test(damage_has_names),
 	    cmocka_unit_test(only_bad_packs_are_taken_out),
+	    cmocka_unit_test(an_unreadable_file_is_recognised),
+	    cmocka_unit_test(only_retries_of_one_file_are_endless),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

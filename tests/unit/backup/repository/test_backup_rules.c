@@ -8,7 +8,7 @@
 #include <string.h>
 
 #include "backup/repository/internal.h"
-#include "backup/repository/save.h"
+#include "backup/repository/rescue.h"
 
 #define HOUR ((time_t)3600)
 #define NOW ((time_t)1780000000) /* in May 2026 */
@@ -271,6 +271,22 @@ static void a_damaged_point_is_better_than_none(void **state)
 	free(p.point);
 }
 
+static void the_last_good_point_is_whole_and_this_vms(void **state)
+{
+	const struct backup_vm vm = {"vm1", UUID};
+	struct backup_points p =
+	    ARCHIVES(ARCHIVE("vm1-20260101", OF_VM) ARCHIVE("vm1-20260102", OF_OTHER_VM)
+			 ARCHIVE("vm1-20260103", OF_VM) ARCHIVE("vm1-20260104", OF_VM));
+	time_t recorded = p.point[2].moment;
+	(void)state;
+	assert_int_equal(backup_last_whole(&p, &vm, recorded), recorded);
+	p.point[2].damaged = true;
+	assert_int_equal(backup_last_whole(&p, &vm, recorded), p.point[0].moment);
+	p.point[0].unopened = true;
+	assert_int_equal(backup_last_whole(&p, &vm, recorded), 0);
+	free(p.point);
+}
+
 /* One letter for each point: x if it has expired. */
 static void expires(struct backup_points *p, const char *settings, const char *expected)
 {
@@ -304,11 +320,11 @@ static void only_points_of_this_vm_expire(void **state)
 /* NOW is Thursday, 28 May. */
 static void periods_count_as_in_the_engines(void **state)
 {
-	struct backup_points p = ARCHIVES(
-	    ARCHIVE("vm1-20251210", OF_VM) ARCHIVE("vm1-20251220", OF_VM)
-		ARCHIVE("vm1-20260410", OF_VM) ARCHIVE("vm1-20260420", OF_VM)
-		    ARCHIVE("vm1-20260520", OF_VM) ARCHIVE("vm1-20260522", OF_VM)
-			ARCHIVE("vm1-20260527", OF_VM) ARCHIVE("vm1-20260528", OF_VM));
+	struct backup_points p =
+	    ARCHIVES(ARCHIVE("vm1-20251210", OF_VM) ARCHIVE("vm1-20251220", OF_VM)
+			 ARCHIVE("vm1-20260410", OF_VM) ARCHIVE("vm1-20260420", OF_VM)
+			     ARCHIVE("vm1-20260520", OF_VM) ARCHIVE("vm1-20260522", OF_VM)
+				 ARCHIVE("vm1-20260527", OF_VM) ARCHIVE("vm1-20260528", OF_VM));
 	(void)state;
 	expires(&p, "restic = /r\nkeep = 1d", "xxxxxx..");
 	expires(&p, "borg = /r\nkeep = 1d", "xxxxx...");
@@ -317,6 +333,18 @@ static void periods_count_as_in_the_engines(void **state)
 	expires(&p, "borg = /r\nkeep = 1w 1m 1y", "x.x.x...");
 	expires(&p, "borg = /r\nkeep = 2y", "..xxxx..");
 	free(p.point);
+}
+
+static void a_rescue_leaves_keys_and_kept_files_alone(void **state)
+{
+	(void)state;
+	assert_int_equal(rescue_kind_of(BACKUP_BORG, "data/0/17"), RESCUE_BY_COPY);
+	assert_int_equal(rescue_kind_of(BACKUP_BORG, "nonce"), RESCUE_IMPOSSIBLE);
+	assert_int_equal(rescue_kind_of(BACKUP_BORG, "snapshots/a"), RESCUE_NEEDLESS);
+	assert_int_equal(rescue_kind_of(BACKUP_RESTIC, "snapshots/a"), RESCUE_BY_MOVING);
+	assert_int_equal(rescue_kind_of(BACKUP_RESTIC, "keys/a"), RESCUE_IMPOSSIBLE);
+	assert_int_equal(rescue_kind_of(BACKUP_RESTIC, "unreadable-files/1/data-a1-a1"),
+			 RESCUE_NEEDLESS);
 }
 
 /* A TiB of VMs, and as much again in older points. */
@@ -354,8 +382,10 @@ int main(void)
 	    cmocka_unit_test(a_namesake_has_no_claim_to_points),
 	    cmocka_unit_test(a_list_of_names_keeps_the_notes),
 	    cmocka_unit_test(a_damaged_point_is_better_than_none),
+	    cmocka_unit_test(the_last_good_point_is_whole_and_this_vms),
 	    cmocka_unit_test(only_points_of_this_vm_expire),
 	    cmocka_unit_test(periods_count_as_in_the_engines),
+	    cmocka_unit_test(a_rescue_leaves_keys_and_kept_files_alone),
 	    cmocka_unit_test(all_is_read_in_about_a_month),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);

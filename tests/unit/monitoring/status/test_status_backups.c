@@ -19,6 +19,20 @@ static void the_later_outcome_counts_whatever_its_clock_said(void **state)
 	assert_null(status_outcome(&a, VT_FAILED_BACKUP));
 }
 
+static void a_damaged_backup_is_not_the_last_good_one(void **state)
+{
+	struct status_backups b = {.since = 1000,
+				   .max_age_s = 100,
+				   .last[VT_GOOD_BACKUP] = {.time = 2000, .order = 1},
+				   .last[VT_DAMAGED_BACKUP] = {.time = 2000, .order = 2}};
+	(void)state;
+	assert_null(status_outcome(&b, VT_GOOD_BACKUP));
+	assert_true(status_backup_is_overdue(&b, 2001));
+	b.last[VT_GOOD_BACKUP].order = 3;
+	assert_null(status_outcome(&b, VT_DAMAGED_BACKUP));
+	assert_int_equal(status_good_backup_time(&b), 2000);
+}
+
 static void one_host_that_wants_backups_is_enough(void **state)
 {
 	struct status_backups b = {.since = 0};
@@ -73,6 +87,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 	    cmocka_unit_test(the_later_outcome_counts_whatever_its_clock_said),
+	    cmocka_unit_test(a_damaged_backup_is_not_the_last_good_one),
 	    cmocka_unit_test(one_host_that_wants_backups_is_enough),
 	    cmocka_unit_test(news_carries_them_and_tells_an_older_release),
 	};
