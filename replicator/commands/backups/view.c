@@ -104,10 +104,25 @@ static enum exit_code show(struct job *job, const struct vt_call *call, uint64_t
 	return code;
 }
 
+static enum exit_code run_in_backup(struct backup_view *v, const char *unit,
+				    const char *const *words)
+{
+	struct vt_fail fail = {0};
+	enum exit_code code = run_in(BACKUP_VIEW_FOLDER, words);
+	signal(SIGINT, SIG_DFL);
+	if (backup_view_check(v, code != EX_DONE, &fail) < 0)
+		return vt_error(code != EX_DONE ? code : EX_FAILED,
+				"%s: the view has failed, so do not rely on what %s has made of "
+				"it: "
+				"%s",
+				unit, words[0], fail.text);
+	return code;
+}
+
 static enum exit_code show_backup(const struct vt_call *call)
 {
 	struct vt_fail fail = {0};
-	struct backup_view v;
+	static struct backup_view v; /* large */
 	int points = call->arguments - 1 - call->after_dashes;
 	if (call->after_dashes == 0 || points < 0 || points > 1)
 		return vt_error(EX_BAD_USAGE,
@@ -123,7 +138,7 @@ static enum exit_code show_backup(const struct vt_call *call)
 	if (rc < 0)
 		code = vt_error(EX_FAILED, "%s: %s", call->unit, fail.text);
 	else
-		code = run_in(BACKUP_VIEW_FOLDER, call->argument + 1 + points);
+		code = run_in_backup(&v, call->unit, call->argument + 1 + points);
 	backup_view_close(&v);
 	return code;
 }
@@ -160,5 +175,5 @@ const char view_help[] =
     "  --backup      show the newest backup instead, or the POINT that `vmtwin backup --list`\n"
     "                names, on either host. Each disk is there under its name, as in\n"
     "                vmtwin view vm1 --backup -- virt-copy-out -a vda /etc/hosts /root\n\n"
-    "Exit codes: that of COMMAND; 1 if no view was made, or if it has ended early; 64 wrong\n"
-    "usage.\n";
+    "Exit codes: that of COMMAND; 1 if no view was made, or if it has ended early or is\n"
+    "incomplete; 64 wrong usage.\n";

@@ -5,6 +5,10 @@
  * An overlay may name its base by an absolute path, which on this host leads to the running VM's
  * image. So this process gets a mount namespace of its own, in which the backup lies at the place
  * of the unit's directory. All of these mounts end with the process.
+ *
+ * The kernel takes that cover away if the directory is removed or replaced on the host, as by a
+ * restore of a deleted VM. So the folder's links and disks do not lead through it, and a view that
+ * has lost it fails.
  */
 #include "commands/backups/view_backup.h"
 
@@ -13,6 +17,7 @@
 #include <stdlib.h>
 #include <sys/mount.h>
 #include <sys/stat.h>
+#include <sys/sysmacros.h>
 #include <unistd.h>
 
 #include "base/conf/conffile.h"
@@ -46,25 +51,39 @@ static int enter_own_mounts(struct vt_fail *fail)
 }
 
 /* The backup records where its files were, so this host need not have the unit. */
-static int read_unit(struct backup_view *v, const struct backup_point *point, struct vt_fail *fail)
+static int read_unit(struct backup_view *v, struct vt_fail *fail)
 {
 	static char text[VT_CONF_FILE_MAX];
 	const char *path = VT_WORD("%s/" BACKUP_UNIT_FILE, v->mount.directory);
 	int rc = vt_read_file(path, text, sizeof text, fail);
 	if (rc < 0)
 		return rc;
-	return vt_unitconf_parse(&v->conf, point->unit, text, path, fail);
+	return vt_unitconf_parse(&v->conf, v->point.unit, text, path, fail);
 }
 
-static int cover_directory(struct backup_view *v, const char *files, struct vt_fail *fail)
+/* Returns 0 if there is no such file. It does not wait for a mount that hangs. */
+static dev_t device_of(const char *path)
+{
+	struct statx st;
+	if (statx(AT_FDCWD, path, AT_STATX_DONT_SYNC, 0, &st) != 0)
+		return 0;
+	return makedev(st.stx_dev_major, st.stx_dev_minor);
+}
+
+/*
+ * A directory that is made here stays. By the end of the view, another view or a new unit may have
+ * a mount on it, which its removal would take away.
+ */
+static int cover_directory(struct backup_view *v, struct vt_fail *fail)
 {
 	const char *directory = v->conf.directory;
 	/* Otherwise this namespace would keep the unit's own mount alive. */
 	umount2(directory, MNT_DETACH);
-	v->made_directory = mkdir(directory, 0700) == 0;
+	mkdir(directory, 0700);
 	for (int i = 0; i < COVERS; i++)
-		if (mount(files, directory, NULL, MS_BIND, NULL) != 0)
+		if (mount(v->files, directory, NULL, MS_BIND, NULL) != 0)
 			return failed(fail, "show the backup at", directory);
+	v->device = device_of(v->files);
 	return 0;
 }
 
@@ -79,25 +98,25 @@ static int add_disk(const struct vt_layer *top, struct vt_fail *fail)
 	const char *format = top->format[0] ? top->format : "raw";
 	const char *name = VT_WORD(BACKUP_VIEW_FOLDER "/%s", top->target);
 	if (strchr(top->target, '/') || vt_run_with(ARGV(QEMU_IMG, "create", "-q", "-f", "qcow2",
-							 "-b", top->path, "-F", format, name),
+							 "-b", top->now, "-F", format, name),
 						    JOB_CALL_MS, &how) != 0)
 		return vt_fail(fail, -EIO, "disk %s cannot be read: %.*s", top->target,
 			       (int)strcspn(error_output, "\n"), error_output);
 	return 0;
 }
 
-/* A disk that cannot be shown only causes a warning, so that the others can still be read. */
-static void add_disks(const struct backup_view *v)
+/* A disk that cannot be shown fails the view only at its end, so that the others can be read. */
+static void add_disks(struct backup_view *v)
 {
 	struct vt_fail why = {0};
 	struct vm_saved saved = {.intact = false};
 	const char *directory = v->conf.directory;
 	char *xml = vm_next_definition(&v->conf, directory, &saved, &why);
 	if (!xml)
-		vt_error(EX_DONE, "only the backup's files are shown, and no disk: %s", why.text);
+		vt_fail(&v->missing_disk, -EIO, "no disk can be shown: %s", why.text);
 	DEF_AUTO struct def_vm def = def_read(xml);
 	struct vt_walk walk =
-	    vt_layers_of(&def, (struct vt_disks){.directory = directory, .at = directory});
+	    vt_layers_of(&def, (struct vt_disks){.directory = directory, .at = v->files});
 	for (const struct vt_layer *l; (l = vt_layers_next(&walk));) {
 		if (!l->disk->lasting)
 			continue;
@@ -108,8 +127,8 @@ static void add_disks(const struct backup_view *v)
 				 "disk %s is based on %s, which is not in the backup, and is read "
 				 "as it is today",
 				 l->target, l->name);
-		else if (vt_layer_is_top(l) && add_disk(l, &why) < 0)
-			vt_error(EX_DONE, "%s", why.text);
+		else if (vt_layer_is_top(l))
+			add_disk(l, &v->missing_disk);
 	}
 	vm_saved_free(&saved);
 	free(xml);
@@ -128,35 +147,63 @@ static int add_files(const char *directory, struct vt_fail *fail)
 	return 0;
 }
 
+static int check_reads(const struct backup_view *v, bool suspected, struct vt_fail *fail)
+{
+	struct vt_fail why = {0};
+	if (backup_mount_check(&v->mount, suspected, &why) < 0)
+		return vt_fail(fail, why.code, "%s cannot be read: %s", v->point.name, why.text);
+	return 0;
+}
+
+static int fill_folder(struct backup_view *v, struct vt_fail *fail)
+{
+	snprintf(v->files, sizeof v->files, "%s/" BACKUP_FILES, v->mount.directory);
+	if (read_unit(v, fail) < 0 || cover_directory(v, fail) < 0)
+		return fail->code;
+	add_disks(v);
+	return add_files(v->files, fail);
+}
+
 int backup_view_open(struct backup_view *v, const char *unit, const char *point_name,
 		     struct vt_fail *fail)
 {
-	static struct backup_repository repository; /* large */
-	struct backup_point point;
 	*v = (struct backup_view){.mounted = false};
-	if (backup_conf_load(&repository.conf, VT_BACKUP_CONF, fail) < 0 ||
-	    backup_find(&repository, unit, point_name, &point, fail) < 0 ||
+	if (backup_conf_load(&v->repository.conf, VT_BACKUP_CONF, fail) < 0 ||
+	    backup_find(&v->repository, unit, point_name, &v->point, fail) < 0 ||
 	    enter_own_mounts(fail) < 0 ||
-	    backup_mount(&v->mount, &repository, &point, POINT_AT, false, fail) < 0)
+	    backup_mount(&v->mount, &v->repository, &v->point, POINT_AT, false, fail) < 0)
 		return fail->code;
 	v->mounted = true;
-	fprintf(stderr, "%s: showing %s\n", unit, point.name);
-	if (read_unit(v, &point, fail) < 0 ||
-	    cover_directory(v, VT_WORD("%s/" BACKUP_FILES, v->mount.directory), fail) < 0)
-		return fail->code;
+	fprintf(stderr, "%s: showing %s\n", unit, v->point.name);
 	/* A QEMU that libvirt starts would see the live files. */
 	setenv("LIBGUESTFS_BACKEND", "direct", 1);
-	add_disks(v);
-	return add_files(v->conf.directory, fail);
+	int rc = fill_folder(v, fail);
+	/* The engine knows the cause of a failure better. */
+	if (check_reads(v, rc < 0, fail) < 0)
+		return fail->code;
+	if (rc == 0 && v->missing_disk.code)
+		vt_error(EX_DONE, "%s", v->missing_disk.text);
+	return rc;
+}
+
+int backup_view_check(const struct backup_view *v, bool suspected, struct vt_fail *fail)
+{
+	if (check_reads(v, suspected || v->missing_disk.code, fail) < 0)
+		return fail->code;
+	if (device_of(v->conf.directory) != v->device)
+		return vt_fail(fail, -ESTALE,
+			       "%s was removed or replaced meanwhile. Since then, a backing file "
+			       "or "
+			       "another path in that directory has not led to the backup; run the "
+			       "command again",
+			       v->conf.directory);
+	if (v->missing_disk.code)
+		return vt_fail(fail, v->missing_disk.code, "%s", v->missing_disk.text);
+	return 0;
 }
 
 void backup_view_close(struct backup_view *v)
 {
-	if (!v->mounted)
-		return;
-	for (int i = 0; i < COVERS; i++)
-		umount2(v->conf.directory, MNT_DETACH);
-	if (v->made_directory)
-		rmdir(v->conf.directory);
-	backup_unmount(&v->mount);
+	if (v->mounted)
+		backup_unmount(&v->mount);
 }

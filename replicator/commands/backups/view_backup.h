@@ -14,9 +14,14 @@
 #define BACKUP_VIEW_FOLDER VT_RUN_DIR "/backup-view/folder"
 
 struct backup_view {
+	struct backup_repository repository;
+	struct backup_point point;
 	struct backup_mount mount;
-	struct vt_unitconf conf; /* as it was at the backup */
-	bool mounted, made_directory;
+	char files[VT_PATH_MAX + 2 * BACKUP_NAME_TEXT]; /* the unit's files in that mount */
+	dev_t device;					/* of those files */
+	struct vt_fail missing_disk;			/* why a disk is not shown, if one is not */
+	struct vt_unitconf conf;			/* as it was at the backup */
+	bool mounted;
 };
 
 /*
@@ -26,6 +31,11 @@ struct backup_view {
  */
 int backup_view_open(struct backup_view *v, const char *unit, const char *point_name,
 		     struct vt_fail *fail);
+/*
+ * Checks that the view has shown the whole backup, and nothing else, until now. `suspected` says
+ * that its user has failed, perhaps because of it. Returns 0, or a negative errno with `fail` set.
+ */
+int backup_view_check(const struct backup_view *v, bool suspected, struct vt_fail *fail);
 /* Unmounts the backup, if backup_view_open() has mounted it. */
 void backup_view_close(struct backup_view *v);
 
