@@ -73,7 +73,7 @@ Set exactly one of the keys *borg*, *restic* and *command*.
 # FILES
 
 /var/cache/vmtwin
-	The caches of borg and restic. They may be deleted while no backup runs.
+	The caches of borg and restic, and the UUIDs of old backups. They may be deleted while no backup runs.
 
 # EXAMPLES
 

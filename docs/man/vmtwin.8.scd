@@ -299,13 +299,14 @@ examples.
 *backup* [_UNIT_]
 	Saves the VM now to the repository that *vmtwin-backup.conf*(5) names. Without _UNIT_ it saves all VMs that the file does not skip,
 	one after the other, and goes on if one fails. Type it on either host: the secondary does the work, or else the host that runs the unit
-	alone. The command waits while another backup runs. After a good backup it prunes the unit's old backups. If the pruning fails, the command
+	alone. The command waits while another backup runs. After a good backup it prunes the VM's old backups. If the pruning fails, the command
 	says so and still exits with 0. Ctrl-C ends a backup that runs on this host, but not one on the other host. A timer makes the nightly
 	backups; /usr/share/doc/vmtwin/docs/guide/BACKUP.md explains them.
 
 	*--list* [*--json*]
-		Shows the good backups of the unit, or of all units, the oldest first. The column PAIR says whether this pair of hosts has made the
-		backup. The command needs no cluster, and the unit need not exist.
+		Shows the good backups of the unit's VM, or of all VMs, the oldest first. The column PAIR says whether this pair of hosts has made the
+		backup. The column UUID has the first digits of the VM's UUID, which tell VMs of the same name apart.
+		The command needs no cluster, and the unit need not exist.
 
 	*--init*
 		Makes an encrypted repository, and a random password if there is none. Keep a copy of the password away from both hosts.
@@ -315,7 +316,8 @@ examples.
 		and exits with 1 if there is damage. Backups wait meanwhile.
 
 	*--repair* [*--shared*] [*--yes*]
-		Reads all of the repository twice. If both readings find the same damage, it shows what would be lost, and asks for confirmation unless
+		On a local path or a share, it first offers to take out the files that the disk cannot read.
+		Then it reads all of the repository twice. If both readings find the same damage, it shows what would be lost, and asks for confirmation unless
 		*--yes* is given. Then it removes the unreadable data. It deletes no backup, and it keeps the files that it replaces where it can.
 		Without *--shared*, it refuses a repository that holds archives which this pair of hosts has not made. It exits with 1 if backups still
 		lack data.
@@ -775,7 +777,8 @@ examples.
 	*--backup* [_POINT_]
 		Show the newest backup, or the backup _POINT_, instead of the present files. This works on either host. Beside its files, the folder has
 		a read-only image for each disk, named as the disk is: vda, vdb. For _COMMAND_, the backup also takes the place of the unit's directory,
-		so that no image leads to a file of the running VM.
+		so that no image leads to a file of the running VM. If that directory does not exist, it is made, and stays empty.
+		The view fails if the backup is damaged, if one of its disks cannot be shown, or if the directory is removed or replaced meanwhile.
 
 # EXIT STATUS
 
