@@ -30,6 +30,14 @@ check "libvirtd: ... leaves no error in its log, nor does the process between th
 for how in reset $([ "$long" = no ] || echo eof pipe); do
 	check "libvirtd: it ends at any request of a monitor ($how), and the VM is left alone" survives "$how"
 done
+# While QEMU stands still, its first request keeps libvirt's job, as one does that waits for the guest.
+qemu=$(cat /run/libvirt/qemu/snap.pid)
+snap_virt suspend snap >/dev/null && touch /run/vmtwin/snap.suspended && kill -STOP "$qemu"
+snap_virt domblkstat snap vda >/dev/null & asker=$!
+check "libvirtd: another client has the domain's job" wait_for 10 eval 'snap_virt domcontrol snap | grep -q occupied'
+snap_vm monitor timeout=5000; ended "libvirtd: ... a monitor that queues behind it does not fail" 190 'not finished within'
+kill -CONT "$qemu" && wait "$asker"
+snap_vm monitor; ended "libvirtd: ... and the next one finds the VM well" 0
 mark_log
 snap_vm stop; ended "libvirtd: stop" 0
 snap_forgotten >/dev/null

@@ -194,18 +194,23 @@ static bool is_moving(const struct vm *vm, enum ocf_code *code)
 	return !vm->run->probe && (held || (left && age_s < LEFT_S));
 }
 
+/*
+ * libvirtd may take half a minute to end, and a request may queue behind another client's job,
+ * which may wait for the guest. That is no fault of the VM, and a stop would need libvirtd too.
+ */
+static void excuse_waiting(const struct vm *vm)
+{
+	if (vm_is_local_qemu(vm) && qemu_proc_find(vm->domain) > 0)
+		vm->note->if_stuck = vm->run->probe ? OCF_SUCCESS : OCF_DEGRADED;
+}
+
 static enum ocf_code inspect_domain(struct vm *vm)
 {
 	const struct ocf_run *run = vm->run;
 	struct vt_fail fail = {.code = 0};
 	const char *what;
 	virDomainPtr dom = NULL;
-	/*
-	 * libvirtd may take half a minute to end, and requests wait meanwhile. That is no fault of
-	 * the VM, and a stop would need libvirtd too.
-	 */
-	if (vm_is_local_qemu(vm) && qemu_proc_find(vm->domain) > 0)
-		vm->note->if_stuck = run->probe ? OCF_SUCCESS : OCF_DEGRADED;
+	excuse_waiting(vm);
 	enum vm_seen seen = VM_UNKNOWN;
 	if (vm_connect(vm, &fail) == 0)
 		seen = vm_query_detailed_state(vm, &dom, &what, &fail);
@@ -220,6 +225,8 @@ static enum ocf_code inspect_domain(struct vm *vm)
 		vm_mark_ended_by_person(vm, seen == VM_OFF && vm_was_ended_by_person(dom));
 	if (seen == VM_PAUSED && vt_moving_age_s(vm->unit) >= 0 && vm_is_stranded(dom))
 		seen = VM_BROKEN;
+	if (seen != VM_BROKEN && vm_is_active(seen))
+		excuse_waiting(vm);
 	if (vm_guest_detect_hang(vm, seen == VM_RUNNING && !run->probe ? dom : NULL, &fail)) {
 		vm_unit_log(vm, "the VM is hanging: %s; the cluster stops it and starts it again",
 			    fail.text);
