@@ -48,6 +48,10 @@ cluster() { # MIRROR VM: the last operation of each on h1; on h2 the mirror is n
 	[ $# != 0 ] || sed -i 's/in_ccm="true" crmd="online" join="member" expected="member"/in_ccm="false" crmd="offline" join="down" expected="down"/' "$CIB_file"
 }
 
+degrade_vm() {
+	operation vm1_last_failure_0 vm1 monitor 190 10 | sed 's/:190:0/:0:0/g' >"$work/degraded"
+	sed -i "$(grep -n -m 1 '<lrm_resource id="vm1" ' "$CIB_file" | cut -d: -f1)r $work/degraded" "$CIB_file"
+}
 loses_h2() { sed -i '/uname="h2"/s/in_ccm="true" crmd="online" join="member"/in_ccm="false" crmd="offline" join="down"/' "$CIB_file"; }
 
 # Tools in front of the real ones. pcs works on the file; what it does to a running cluster only is done to the file's status.
@@ -323,8 +327,7 @@ advice_of_explain() {
 	says env -u CIB_file "$vmtwin" status vm1
 	advised monitoring/status/sample.c 'pcs cluster start'
 	cluster promote start
-	operation vm1_last_failure_0 vm1 monitor 190 10 | sed 's/:190:0/:0:0/g' >"$work/degraded"
-	sed -i "$(grep -n -m 1 '<lrm_resource id="vm1" ' "$CIB_file" | cut -d: -f1)r $work/degraded" "$CIB_file"
+	degrade_vm
 	printf 'unit0.%s\n' domain=test 'vm-paused=paused by a user' vm-unwatched=qemu:///system >"$work/more"
 	cat "$replay_dir/status" >>"$work/more" && mv "$work/more" "$replay_dir/status"
 	says "$vmtwin" status vm1
@@ -520,6 +523,21 @@ advice_of_status_lines() {
 	says_source monitoring/status/missing.c 'vmtwin lost %s'
 	said=${said//lost vm1/lost h2}
 	advised monitoring/status/missing.c 'vmtwin lost %s'
+}
+
+advice_of_dirty_images() {
+	local image=$work/base.qcow2
+	qemu-img create -q -f qcow2 -o lazy_refcounts=on "$image" 16M
+	(qemu-io -c 'write -q 0 1M' -c flush -c 'sigraise 9' "$image"; true) 2>/dev/null
+	check "the image is dirty" jq -e '."dirty-flag"' <<<"$(qemu-img info --output=json "$image")"
+	facts
+	cluster promote start
+	degrade_vm
+	printf 'unit0.%s\n' "vm-dirty=$image" "vm-dirty-manual=$image" >>"$replay_dir/status"
+	says "$vmtwin" status vm1
+	advised monitoring/status/conditions.c 'vmtwin repair-disks %s' 1 # libvirt does not have this VM; the lab's topic dirty_stays does it
+	advised monitoring/status/conditions.c 'qemu-img check -r all -f qcow2 %s'
+	check "the image is sound" qemu-img check -q "$image"
 }
 
 advice_of_forecast() {
