@@ -176,15 +176,15 @@ bool backup_had_name(const struct backup_points *points, const struct backup_vm 
 	return strcmp(vm->unit, unit) == 0;
 }
 
-time_t backup_last_whole(const struct backup_points *points, const struct backup_vm *vm,
-			 time_t until)
+struct backup_point *backup_last_whole(const struct backup_points *points,
+				       const struct backup_vm *vm, time_t until)
 {
-	time_t last = 0;
+	struct backup_point *last = NULL;
 	for (size_t i = 0; i < points->count && points->point[i].moment <= until; i++) {
-		const struct backup_point *p = &points->point[i];
+		struct backup_point *p = &points->point[i];
 		bool whole = p->good && !p->damaged && !p->unopened;
 		if (whole && p->own && backup_is_of(p, vm))
-			last = p->moment;
+			last = p;
 	}
 	return last;
 }

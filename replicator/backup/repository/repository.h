@@ -68,11 +68,11 @@ bool backup_is_of(const struct backup_point *point, const struct backup_vm *vm);
 bool backup_has_no_good_successor(const struct backup_points *points,
 				  const struct backup_point *point);
 /*
- * Returns the moment of this pair's last point of the VM that is good and undamaged, and not later
- * than `until`. Returns 0 if there is none.
+ * Returns this pair's last point of the VM that is good and undamaged, and not later than `until`,
+ * or NULL.
  */
-time_t backup_last_whole(const struct backup_points *points, const struct backup_vm *vm,
-			 time_t until);
+struct backup_point *backup_last_whole(const struct backup_points *points,
+				       const struct backup_vm *vm, time_t until);
 /* Returns the number of good points that have this VM's name, but belong to other VMs. */
 size_t backup_count_namesakes(const struct backup_points *points, const struct backup_vm *vm);
 /*

@@ -5,16 +5,20 @@
 #include <fcntl.h>
 #include <fnmatch.h>
 #include <fts.h>
+#include <limits.h>
 #include <string.h>
 #include <sys/param.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
 #include "backup/repository/files.h"
+#include "base/os/dir.h"
 #include "base/os/spawn.h"
 #include "base/text/shell.h"
+#include "vm/unit/dirs.h"
 
 #define KEPT_FILES "unreadable-files"
+#define COPY_SUFFIX ".readable"
 #define SECTOR_BYTES 4096
 /* More of them in one file mean that the disk is failing, or that the share has gone. */
 #define BAD_SECTORS_MAX 1024
@@ -151,21 +155,71 @@ static int copy_readable(const char *path, const char *copy)
 	return rc;
 }
 
+static void replace_all(char *text, char old, char new)
+{
+	while ((text = strchr(text, old)))
+		*text = new;
+}
+
+/* Shares and FAT have neither links nor an exchange of names, so a file is replaced in two moves.
+ */
+static int move(const char *from, const char *to)
+{
+	char folder[DIR_PATH_MAX];
+	if (rename(from, to) < 0)
+		return -errno;
+	dir_parent(folder, to);
+	return dir_flush(folder);
+}
+
 static int rescue_file(const struct backup_repository *r, const char *name, const char *folder)
 {
 	char flat[BACKUP_NAME_TEXT];
 	snprintf(flat, sizeof flat, "%s", name);
-	for (char *slash = flat; (slash = strchr(slash, '/'));)
-		*slash = '-';
+	replace_all(flat, '/', '-');
 	const char *path = VT_WORD("%s/%s", r->conf.target, name);
-	const char *kept = VT_WORD("%s/%s", folder, flat), *copy = VT_WORD("%s.readable", kept);
+	const char *kept = VT_WORD("%s/%s", folder, flat), *copy = VT_WORD("%s" COPY_SUFFIX, kept);
 	bool copies = rescue_kind_of(r->conf.engine, name) == RESCUE_BY_COPY;
 	int rc = 0;
 	if (copies)
 		rc = copy_readable(path, copy);
-	if (rc == 0 && (rename(path, kept) < 0 || (copies && rename(copy, path) < 0)))
-		return -errno;
+	if (rc == 0)
+		rc = move(path, kept);
+	if (rc == 0 && copies)
+		rc = move(copy, path);
 	return rc;
+}
+
+/* A copy is whole once its original lies beside it. */
+static int finish_folder(const char *repository, const char *folder)
+{
+	int rc = 0;
+	VT_DIR_EACH (e, folder) {
+		char name[NAME_MAX + 1];
+		snprintf(name, sizeof name, "%s", e.name);
+		replace_all(name, '-', '/');
+		const char *copy = VT_WORD("%s/%s" COPY_SUFFIX, folder, e.name);
+		const char *path = VT_WORD("%s/%s", repository, name);
+		if (rc == 0 && access(copy, F_OK) == 0 && access(path, F_OK) != 0)
+			rc = move(copy, path);
+	}
+	return rc;
+}
+
+int rescue_finish(const struct backup_repository *r, struct vt_fail *fail)
+{
+	const char *kept = VT_WORD("%s/" KEPT_FILES, r->conf.target);
+	if (!backup_is_local(&r->conf))
+		return 0;
+	VT_DIR_EACH (e, kept) {
+		int rc = finish_folder(r->conf.target, VT_WORD("%s/%s", kept, e.name));
+		if (rc < 0)
+			return vt_fail(fail, -EIO,
+				       "an interrupted repair has left data in %s, which cannot be "
+				       "moved back: %s",
+				       kept, strerror(-rc));
+	}
+	return 0;
 }
 
 int rescue_files(const struct backup_repository *r, const struct rescue *plan, struct vt_fail *fail)

@@ -39,5 +39,10 @@ int rescue_plan(const struct backup_repository *r, bool listed, struct rescue *p
 /* Moves the files to plan->kept_at. Returns 0, or a negative errno with a message in `fail`. */
 int rescue_files(const struct backup_repository *r, const struct rescue *plan,
 		 struct vt_fail *fail);
+/*
+ * Puts the copies in place that an interrupted rescue_files() has left. Returns 0, or a negative
+ * errno with a message in `fail`.
+ */
+int rescue_finish(const struct backup_repository *r, struct vt_fail *fail);
 
 #endif

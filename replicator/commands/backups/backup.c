@@ -265,11 +265,13 @@ enum exit_code backup_command(const struct vt_call *call)
 			return vt_error(EX_FAILED, "on the other host: %s", fail.text);
 		return vt_error(EX_FAILED, "%s", fail.text);
 	}
-	if (list)
-		return backup_print_list(&b.repository, call->unit, vt_given(call, "json"));
 	if (init)
 		return make_repository(&b.repository);
 	b.unit_count = vt_unit_files(VT_UNIT_DIR, &b.units);
+	if (list) {
+		backup_print_known_damage(&b);
+		return backup_print_list(&b.repository, call->unit, vt_given(call, "json"));
+	}
 	enum exit_code code = job_begin(&b.job);
 	if (code != EX_DONE)
 		return job_end(&b.job, code);

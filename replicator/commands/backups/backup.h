@@ -96,6 +96,8 @@ bool backup_assess_and_report(struct backup *b);
  * Otherwise it returns true.
  */
 bool backup_reassess(struct backup *b);
+/* Prints to standard error what the last reading has found, if the repository is damaged. */
+void backup_print_known_damage(struct backup *b);
 /*
  * Records for all units that the repository has damage, described by `what`, that the engine's
  * check does not deal with. Always returns -EUCLEAN, with `fail` set.

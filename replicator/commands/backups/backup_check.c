@@ -2,10 +2,14 @@
 /* Decides when the repository is read back, and prints and records the result. */
 #include <errno.h>
 #include <string.h>
+#include <sys/param.h>
 
+#include "backup/repository/rescue.h"
 #include "base/conf/digest.h"
 #include "commands/backups/backup.h"
 #include "monitoring/status/backups.h"
+
+#define READINGS_MAX 3 /* of one VM's backups, in the search for one that is whole */
 
 void backup_record(const struct backup *b, const char *unit, enum vt_outcome_kind kind,
 		   struct vt_outcome outcome)
@@ -48,6 +52,13 @@ static void load_reading(struct backup *b)
 	snprintf(b->reading.source, sizeof b->reading.source, "%s", source);
 }
 
+void backup_print_known_damage(struct backup *b)
+{
+	load_reading(b);
+	if (b->reading.damage > VT_DAMAGE_HEALED)
+		vt_error(EX_DONE, "%s", b->reading.text);
+}
+
 bool backup_is_unchecked(const struct backup *b)
 {
 	return newest(b, VT_FAILED_READ_BACK).order > newest(b, VT_READ_BACK).order;
@@ -60,25 +71,46 @@ time_t backup_last_good(const char *unit)
 	return status_good_backup_time(&recorded);
 }
 
-/* If the unit's last good backup is damaged or gone, an earlier one takes its place, or none. */
+/*
+ * While the damaged data is still there, the engines' checks may not say which backups use it. Then
+ * a backup counts only if it can be read.
+ */
+static time_t find_last_whole(struct backup *b, const struct backup_vm *vm, time_t until)
+{
+	for (int tries = 0; tries < READINGS_MAX; tries++) {
+		struct backup_point *point = backup_last_whole(&b->repository.points, vm, until);
+		if (!point)
+			return 0;
+		if (b->reading.damage != VT_DAMAGE_INSIDE ||
+		    backup_read_point(&b->repository, point, NULL) != -EUCLEAN)
+			return point->moment;
+		point->damaged = true;
+	}
+	return 0;
+}
+
+/* Makes the unit's newest whole backup its last good one, or records that none is left. */
 static void correct_last_good(struct backup *b, const char *unit)
 {
 	const struct backup_vm vm = backup_vm_of(unit);
-	time_t recorded = backup_last_good(unit);
-	if (!recorded)
-		return;
+	time_t recorded = backup_last_good(unit), now = time(NULL);
 	backup_identify(&b->repository, &vm);
-	time_t whole = backup_last_whole(&b->repository.points, &vm, recorded);
-	if (!whole)
-		backup_record(b, unit, VT_DAMAGED_BACKUP, (struct vt_outcome){.time = recorded});
-	else if (whole != recorded)
+	time_t whole = find_last_whole(b, &vm, MAX(recorded, now));
+	if (whole == recorded)
+		return;
+	if (whole)
 		backup_record(b, unit, VT_GOOD_BACKUP, (struct vt_outcome){.time = whole});
+	else
+		backup_record(b, unit, VT_DAMAGED_BACKUP, (struct vt_outcome){.time = recorded});
 }
 
 static void record_reading(struct backup *b)
 {
+	enum vt_damage before = newest(b, VT_READ_BACK).damage;
 	record_for_all(b, VT_READ_BACK, &b->reading);
-	for (int i = 0; i < b->unit_count && b->reading.damage > VT_DAMAGE_HEALED; i++)
+	if (MAX(before, b->reading.damage) <= VT_DAMAGE_HEALED)
+		return;
+	for (int i = 0; i < b->unit_count; i++)
 		correct_last_good(b, b->units[i]);
 }
 
@@ -214,7 +246,9 @@ enum exit_code backup_check(struct backup *b, bool deletes)
 static enum exit_code list_and_repair(struct backup *b, const struct backup_consent *consent)
 {
 	struct vt_fail fail = {0};
-	int rc = list(b, &fail);
+	int rc = rescue_finish(&b->repository, &fail);
+	if (rc == 0)
+		rc = list(b, &fail);
 	if (rc < 0 && rc != -EUCLEAN)
 		return vt_error(EX_FAILED, "%s", fail.text);
 	if (backup_rescue(b, rc == 0, consent) != EX_DONE)

@@ -100,11 +100,11 @@ static bool is_below_overlay(const struct vt_layer *l)
 	return l->depth == 1 && snapshot_is_overlay(l->disk->image.file);
 }
 
-/* A commit that an interrupted run began has marked its base itself. */
+/* A commit that an interrupted run began has marked its base itself, even if it was cancelled. */
 static enum exit_code check_base(const struct disks *d, const struct vt_layer *base)
 {
 	char advice[VM_DIRTY_ADVICE];
-	enum vm_dirt dirt = vm_dirt_of(base, base->disk->mirror.node != NULL);
+	enum vm_dirt dirt = vm_dirt_of(base, qemu_proc_writes_to(d->conf.domain, base->path));
 	if (dirt == VM_CLEAN)
 		return EX_DONE;
 	return job_fail(&d->job, "a crash has left %s dirty, so a merge would destroy data; %s",

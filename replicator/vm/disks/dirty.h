@@ -23,8 +23,9 @@ enum vm_dirt {
 };
 
 /*
- * Judges a layer. It stays dirty for as long as it is sealed (vm/files/seal.h). in_job says that a
- * block job may be writing to it, which marks it dirty and does no harm: then only a seal counts.
+ * Judges a layer. It stays dirty for as long as it is sealed (vm/files/seal.h). in_job says that
+ * QEMU has opened it for a block job, which marks it dirty and does no harm: then only a seal
+ * counts.
  */
 enum vm_dirt vm_dirt_of(const struct vt_layer *layer, bool in_job);
 

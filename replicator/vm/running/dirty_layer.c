@@ -5,6 +5,7 @@
 #include <stdlib.h>
 
 #include "vm/running/live.h"
+#include "vm/running/qemu_proc.h"
 
 static bool status_is_still(const char *domain, const char *status)
 {
@@ -17,7 +18,8 @@ static bool status_is_still(const char *domain, const char *status)
 /*
  * libvirt records a job in the status before QEMU begins it, and until QEMU has let go of the
  * image. So no job has marked an image if the status was without one before and after its header
- * was read.
+ * was read. But after a cancelled commit QEMU may keep the image open for writing, and its counts
+ * in memory.
  */
 void vm_each_running_layer(const char *domain, struct vt_disks where,
 			   void (*visit)(void *ctx, const struct vt_layer *layer,
@@ -31,8 +33,10 @@ void vm_each_running_layer(const char *domain, struct vt_disks where,
 	struct vt_walk walk = vt_layers_of(&def, where);
 	for (const struct vt_layer *l; (l = vt_layers_next(&walk));) {
 		bool marked = l->qcow2 && l->head.dirty;
-		bool in_job = def.block_job_runs || (marked && !status_is_still(domain, status));
-		visit(ctx, l, vm_dirt_of(l, in_job));
+		bool in_use =
+		    marked && (def.block_job_runs || qemu_proc_writes_to(domain, l->path) ||
+			       !status_is_still(domain, status));
+		visit(ctx, l, vm_dirt_of(l, in_use));
 	}
 	free(status);
 }

@@ -3,12 +3,14 @@
 
 #include <errno.h>
 #include <fcntl.h>
+#include <limits.h>
 #include <poll.h>
 #include <signal.h>
 #include <stdbool.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 #include "base/os/dir.h"
@@ -159,4 +161,20 @@ int qemu_proc_stop(pid_t pid)
 		if (tgkill(pid, atoi(e.name), SIGSTOP) < 0 && errno != ESRCH)
 			rc = -errno;
 	return rc;
+}
+
+/* The mode of a link in /proc/PID/fd shows how the file is open. */
+bool qemu_proc_writes_to(const char *domain, const char *path)
+{
+	char descriptors[32];
+	struct stat st;
+	snprintf(descriptors, sizeof descriptors, "/proc/%d/fd", (int)qemu_proc_find(domain));
+	VT_DIR_EACH (e, descriptors) {
+		char link[PATH_MAX] = "";
+		if (readlinkat(e.dir, e.name, link, sizeof link - 1) > 0 &&
+		    strcmp(link, path) == 0 &&
+		    fstatat(e.dir, e.name, &st, AT_SYMLINK_NOFOLLOW) == 0 && (st.st_mode & S_IWUSR))
+			return true;
+	}
+	return false;
 }

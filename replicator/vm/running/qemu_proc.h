@@ -27,6 +27,8 @@ bool qemu_proc_pid_file(const char *domain, char *out, size_t cap);
  * (-EAGAIN: the process is exiting).
  */
 pid_t qemu_proc_find(const char *domain);
+/* Returns true if domain's QEMU has the file open for writing. The path has no symbolic links. */
+bool qemu_proc_writes_to(const char *domain, const char *path);
 /*
  * Ends domain's QEMU with SIGTERM, which lets it flush, and with SIGKILL after half of limit_ms.
  * Returns 0 if none is left, or -ETIMEDOUT or another negative errno with the reason in fail.

@@ -23,7 +23,7 @@ has() { # NUMBER...
 		on "$host" qemu-io -r -U -c "read -q -P $number $((number * 8))M 1M" "$(disk_of "$host" vdb)" || return 1
 	done
 }
-image_is_dirty() { on "$(vm_host)" qemu-img info -U "$image" --output=json | jq -e '."dirty-flag"' >/dev/null; }
+image_is_dirty() { on "$(vm_host)" qemu-img info -U "$image" --output=json | json_says '."dirty-flag"' >/dev/null; }
 merge_is_ready() { says 0 "<mirror .*ready='yes'" virsh_on "$1" dumpxml vm1; } # HOST
 
 is_taken_over() { read_back $(($1 + 1)) 300 && becomes_green; } # READS-BEFORE

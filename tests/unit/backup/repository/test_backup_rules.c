@@ -279,11 +279,11 @@ static void the_last_good_point_is_whole_and_this_vms(void **state)
 			 ARCHIVE("vm1-20260103", OF_VM) ARCHIVE("vm1-20260104", OF_VM));
 	time_t recorded = p.point[2].moment;
 	(void)state;
-	assert_int_equal(backup_last_whole(&p, &vm, recorded), recorded);
+	assert_int_equal(backup_last_whole(&p, &vm, recorded)->moment, recorded);
 	p.point[2].damaged = true;
-	assert_int_equal(backup_last_whole(&p, &vm, recorded), p.point[0].moment);
+	assert_ptr_equal(backup_last_whole(&p, &vm, recorded), &p.point[0]);
 	p.point[0].unopened = true;
-	assert_int_equal(backup_last_whole(&p, &vm, recorded), 0);
+	assert_null(backup_last_whole(&p, &vm, recorded));
 	free(p.point);
 }
 
