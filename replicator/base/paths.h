@@ -50,6 +50,8 @@
 #define VT_DRILL_PREFIX "vmtwin-drill-"
 /* Holds a directory NAME/ for each drill. AppArmor and SELinux allow libvirt's images there. */
 #define VT_DRILL_DIR "/var/lib/libvirt/images/.vmtwin-drills"
+/* The extended attribute of an image that QEMU must not write to (vm/files/seal.h). */
+#define VT_SEAL_ATTRIBUTE "user.vmtwin.mode"
 #define VT_CPG_GROUP "vmtwin"
 
 #endif

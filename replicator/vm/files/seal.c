@@ -7,7 +7,9 @@
 #include <sys/xattr.h>
 #include <unistd.h>
 
-#define MODE "user.vmtwin.mode"
+#include "base/paths.h"
+
+#define MODE VT_SEAL_ATTRIBUTE
 #define TIME "user.vmtwin.mtime"
 #define WRITABLE (S_IWUSR | S_IWGRP | S_IWOTH)
 

@@ -3,7 +3,7 @@
  * What a repair records in an image's extended attributes (docs/internals/DISK-FORMAT.md). They are
  * mirrored, so the other host finishes what a power cut has interrupted.
  *
- * A sealed image has no write permissions, so QEMU cannot write to it, whoever asks for that. A
+ * A sealed image has no write permissions, and the mount does not let QEMU open it for writing. A
  * held time is the image's modification time from before the repair: that changes no data, and the
  * time tells a snapshot's image from one that the guest has written to since.
  *

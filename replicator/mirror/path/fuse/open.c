@@ -12,8 +12,10 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/xattr.h>
 #include <unistd.h>
 
+#include "base/paths.h"
 #include "mirror/path/fuse/internal.h"
 #include "mirror/path/stream/frames.h"
 
@@ -143,12 +145,22 @@ void front_opened(struct data_path *path, struct store_inode *inode,
 	path->front->qemu_writers += out->fh == qemus_handle(path->front);
 }
 
+/* S17: the seal's permissions alone would not stop a QEMU that runs as root. */
+static bool is_sealed_for(fuse_req_t req, const struct store_inode *inode)
+{
+	char file[STORE_PROC_PATH];
+	store_proc_path(inode, file);
+	return getxattr(file, VT_SEAL_ATTRIBUTE, NULL, 0) >= 0 && comes_from_qemu(req);
+}
+
 static void open_file(fuse_req_t req, fuse_ino_t ino, bool writes)
 {
 	struct data_path *path = front_path_of(req);
 	struct store_inode *inode = front_inode_of(req, ino);
 	int fd;
-	if (writes)
+	if (writes && is_sealed_for(req, inode))
+		fd = -EACCES;
+	else if (writes)
 		fd = store_write_fd(inode);
 	else
 		fd = store_data_fd(inode);
