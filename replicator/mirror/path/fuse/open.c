@@ -146,7 +146,7 @@ void front_opened(struct data_path *path, struct store_inode *inode,
 }
 
 /* S17: the seal's permissions alone would not stop a QEMU that runs as root. */
-static bool is_sealed_for(fuse_req_t req, const struct store_inode *inode)
+static bool is_sealed_for(fuse_req_t req, struct store_inode *inode)
 {
 	char file[STORE_PROC_PATH];
 	store_proc_path(inode, file);
