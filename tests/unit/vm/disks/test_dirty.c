@@ -113,6 +113,24 @@ static void other_files_are_never_touched(void **state)
 	assert_false(vm_is_sealed(expand("@/unit/base")));
 }
 
+/* qemu-img opens an encrypted image only with its key. */
+static void the_advice_for_an_encrypted_image_has_its_key(void **state)
+{
+	(void)state;
+	char advice[VM_DIRTY_ADVICE];
+	assert_true(scratch_holds(
+	    "rm -f unit/*; s='--object secret,id=key,data=x'; $c $s -o lazy_refcounts=on,"
+	    "encrypt.format=luks,encrypt.key-secret=key,encrypt.iter-time=10 unit/base 64M;"
+	    "(qemu-io $s -t writeback -c 'write 0 1M' -c flush -c 'sigraise 9' --image-opts "
+	    "file.filename=unit/base,driver=qcow2,encrypt.key-secret=key || :) >log 2>&1;"
+	    "$c -u -b @/unit/base -F qcow2 unit/top 64M"));
+	const struct vt_layer *base = lowest(ON_OVERLAY);
+	assert_int_equal(vm_dirt_of(base, false), VM_DIRTY_FOR_PERSON);
+	assert_false(scratch_holds("qemu-img check -r all -f qcow2 unit/base 2>log"));
+	vm_dirty_advice(vm_dirt_of(base, false), "vm1", base->path, advice);
+	assert_non_null(strstr(advice, "key-secret"));
+}
+
 static void without_time_it_stays_read_only(void **state)
 {
 	(void)state;
@@ -179,6 +197,7 @@ int main(void)
 	    cmocka_unit_test(only_what_qemu_reads_is_dirty),
 	    cmocka_unit_test(a_repair_keeps_data_time_and_permissions),
 	    cmocka_unit_test(other_files_are_never_touched),
+	    cmocka_unit_test(the_advice_for_an_encrypted_image_has_its_key),
 	    cmocka_unit_test(without_time_it_stays_read_only),
 	    cmocka_unit_test(an_interrupted_repair_is_finished),
 	    cmocka_unit_test(the_guest_gets_a_sealed_image_back),
