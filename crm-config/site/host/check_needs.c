@@ -250,7 +250,7 @@ static const char *bring_in(const struct subject *s, const struct host_need *n,
 			    char out[VT_READY_TEXT])
 {
 	for (const struct host_vdisk *v = s->d->disk; v < s->d->disk + s->d->disks; v++)
-		if (v->in_use && strcmp(v->target, n->of) == 0)
+		if (v->in_use && !s->d->has_dirty_layer && strcmp(v->target, n->of) == 0)
 			return n->kind == DEF_BACKING
 				   ? VT_SHELL_TO(out, VT_READY_TEXT, "virsh", "blockpull",
 						 vt_domain(s->d->uuid, s->u->domain), n->of,

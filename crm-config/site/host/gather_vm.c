@@ -13,6 +13,8 @@
 #include "crm-config/site/host/parts.h"
 #include "vm/disks/lacks.h"
 #include "vm/disks/restoring.h"
+#include "vm/disks/volume.h"
+#include "vm/running/dirty_layer.h"
 #include "vm/snapshot/files.h"
 
 /* A mirrored unit's definition is read from the store, because its directory may not be mounted. */
@@ -114,6 +116,15 @@ static void inspect_definition(struct host_libvirt *l, const struct vt_unitconf 
 		host_libvirt_needs(l, u, &def, d);
 }
 
+static bool has_dirty_layer(struct host_libvirt *l, const struct vt_unitconf *u)
+{
+	struct vt_fail ignored;
+	const struct vt_disks where =
+	    vt_disks_with_volumes(host_libvirt_connection(l), u->directory,
+				  VT_WORD("%s/data", u->store));
+	return vm_check_no_dirty_layer(u->name, u->domain, where, &ignored) < 0;
+}
+
 void host_inspect_domain(struct host_libvirt *l, const struct vt_unitconf *u, const char *config,
 			 struct host_domain *d)
 {
@@ -142,6 +153,8 @@ void host_inspect_domain(struct host_libvirt *l, const struct vt_unitconf *u, co
 		host_domain_add_live(d, live);
 	if (live && !u->drbd)
 		inspect_definition(l, u, live, true, d);
+	if (live && !u->drbd)
+		d->has_dirty_layer = has_dirty_layer(l, u);
 	if (live)
 		vm_only_copy_query(host_libvirt_connection(l), u, &d->only_copy);
 	free(file);

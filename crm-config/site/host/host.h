@@ -215,6 +215,7 @@ struct host_domain {
 	bool doubted; /* others than root can change the file that the VM is started from */
 	char machine[HOST_MACHINE_MAX], cpu_mode[HOST_TYPE_MAX];
 	bool running;		/* on this host */
+	bool has_dirty_layer;	/* so a block job could end its QEMU */
 	bool live_unknown;	/* the running VM's XML could not be read */
 	bool unanswered;	/* libvirt did not answer for some need */
 	bool run_full;		/* vt_run_dir_is_full() */

@@ -32,6 +32,7 @@
 #include "base/os/dir.h"
 #include "base/os/read_file.h"
 #include "base/os/stamp.h"
+#include "base/report/conditions.h"
 #include "crm-config/site/ready/judge.h"
 #include "crm-config/site/ready/lacks.h"
 #include "crm-config/site/ready/moves.h"
@@ -150,6 +151,9 @@ static uint64_t sign_host(const struct ready_site *site)
 		sum = sign_file(vt_stamp_file(sum, data), data, site->unit[i].domain, ".xml");
 		sum = sign_file(sum, VT_RUN_DIR "/", site->unit[i].name, TRIAL_SUFFIX);
 		sum = vt_stamp(sum, &site->resource[i], sizeof site->resource[i]);
+		struct vt_conditions conditions;
+		vt_conditions_load(&conditions, site->unit[i].name);
+		sum = vt_stamp(sum, &conditions, sizeof conditions);
 	}
 	return sign_interfaces(sum);
 }

@@ -8,6 +8,7 @@
 #define VMTWIN_BASE_REPORT_CONDITIONS_H
 
 #include "base/data/kv.h"
+#include "base/version.h"
 
 /* The conditions, worst first. Each comment says what the condition's detail holds. */
 enum vt_condition {
@@ -17,12 +18,16 @@ enum vt_condition {
 	VT_PAUSED,   /* how: "paused by a user" */
 	/* How it sleeps, worded as for VT_PAUSED. */
 	VT_ASLEEP,
+	VT_FROZEN,	     /* for how long a freeze has not ended */
 	VT_UNWATCHED,	     /* the URI at which libvirt does not answer */
 	VT_UNMIRRORED,	     /* the disk */
 	VT_DIRTY,	     /* the image, which a crash has left dirty */
 	VT_DIRTY_FOR_PERSON, /* the same, if vmtwin does not repair it */
 	VT_CONDITIONS
 };
+
+/* Follows the advice to repair an image with qemu-img. */
+#define VT_KEY_FOR_CHECK "An encrypted one needs encrypt.key-secret; see " VT_GUIDE "SNAPSHOTS.md"
 
 struct vt_conditions {
 	char detail[VT_CONDITIONS][160]; /* "": the condition does not hold */

@@ -166,14 +166,25 @@ static enum alarm_answer down(struct alarm_case *c)
 	return ALARM_YES;
 }
 
+static const struct status_condition *condition_of(const struct status_vm *vm,
+						   enum vt_condition which)
+{
+	for (const struct status_condition *k = vm->condition; k < vm->condition + vm->conditions;
+	     k++)
+		if (k->name == vt_condition_names[which])
+			return k;
+	return NULL;
+}
+
 static enum alarm_answer paused(struct alarm_case *c)
 {
 	const struct status_unit *u = c->unit;
-	if (u->vm.state == VT_VM_PAUSED || u->vm.cause_unreported) {
+	bool is_degraded = u->vm.cause_unreported || condition_of(&u->vm, VT_FROZEN);
+	if (u->vm.state == VT_VM_PAUSED || is_degraded) {
 		blame(c, u->vm.host, u->vm.command, ALARM_QUICK);
 		alarm_append_text(&c->event, "%s has been %s on %s since %s: %s.", u->name,
-				  u->vm.cause_unreported ? "degraded" : "paused", u->vm.host,
-				  c->since, u->vm.text);
+				  is_degraded ? "degraded" : "paused", u->vm.host, c->since,
+				  u->vm.text);
 		return ALARM_YES;
 	}
 	for (const struct status_host *h = u->host; h < u->host + 2; h++) {
@@ -324,11 +335,10 @@ static enum alarm_answer not_ready(struct alarm_case *c)
 static enum alarm_answer dirty(struct alarm_case *c)
 {
 	const struct status_vm *vm = &c->unit->vm;
-	for (const struct status_condition *k = vm->condition; k < vm->condition + vm->conditions;
-	     k++) {
-		if (k->name != vt_condition_names[VT_DIRTY] &&
-		    k->name != vt_condition_names[VT_DIRTY_FOR_PERSON])
-			continue;
+	const struct status_condition *k = condition_of(vm, VT_DIRTY);
+	if (!k)
+		k = condition_of(vm, VT_DIRTY_FOR_PERSON);
+	if (k) {
 		blame(c, k->host, k->command, ALARM_QUICK);
 		alarm_append_text(&c->event, "%s has needed a repair since %s: %s.", c->unit->name,
 				  c->since, k->text);

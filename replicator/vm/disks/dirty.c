@@ -11,6 +11,7 @@
 #include "base/os/clock.h"
 #include "base/os/spawn.h"
 #include "base/paths.h"
+#include "base/report/conditions.h"
 #include "base/text/advice.h"
 #include "base/text/shell.h"
 #include "vm/files/seal.h"
@@ -50,7 +51,8 @@ const char *vm_dirty_advice(enum vm_dirt dirt, const char *unit, const char *pat
 			   VT_SHELL("vmtwin", "repair-disks", unit));
 	else
 		vt_message(out, VM_DIRTY_ADVICE,
-			   "to repair that, stop each VM that uses the image, and run `%s`",
+			   "to repair that, stop each VM that uses the image, and run "
+			   "`%s`. " VT_KEY_FOR_CHECK,
 			   VT_SHELL("qemu-img", "check", "-r", "all", "-f", "qcow2", path));
 	return out;
 }

@@ -80,7 +80,7 @@ static void take_layer(struct trial *t, const struct vt_layer *l)
 	if (l->error != 0 || (!of_unit && (l->place != VT_LOCAL || !only_read)) ||
 	    stat(l->path, &st) != 0 || !S_ISREG(st.st_mode))
 		return;
-	if (vt_layer_is_top(l) && l->disk->written && !l->disk->transient)
+	if (l->depth == 0 && !l->copy && l->disk->written && !l->disk->transient)
 		trial_open_stand_in(l, t->unit->store, t->launch.user, t->launch.group,
 				    &t->refusal);
 	if (of_unit && !qemu_may_read(t, &st))
@@ -88,6 +88,16 @@ static void take_layer(struct trial *t, const struct vt_layer *l)
 	else
 		trial_add_disk(t->launch.copy, &t->launch.how, l->path, l->disk->image.node,
 			       of_unit);
+}
+
+/* QEMU writes to the NVRAM as to a raw disk. The trial itself has only a copy of it. */
+static void take_nvram(struct trial *t, struct vt_disks where, const char *path)
+{
+	struct vt_layer nvram = vt_layers_locate(where, path);
+	nvram.disk = &(struct def_disk){.cache = ""};
+	if (nvram.error == 0)
+		trial_open_stand_in(&nvram, t->unit->store, t->launch.user, t->launch.group,
+				    &t->refusal);
 }
 
 /* Builds the copy's definition with its disks. Returns false if out of memory. */
@@ -103,6 +113,8 @@ static bool make_copy(struct trial *t, struct def_vm *real)
 	    vt_layers_of(real, vt_disks_with_volumes(t->launch.conn, t->unit->directory, files));
 	for (const struct vt_layer *l; (l = vt_layers_next(&walk));)
 		take_layer(t, l);
+	if (has_nvram)
+		take_nvram(t, walk.where, real->nvram.file);
 	t->partly |= vm_find_missing_files(real, walk.where, NULL) !=
 		     NULL; /* Readiness reports what is missing. */
 	return true;

@@ -15,12 +15,16 @@
 #include "commands/command.h"
 #include "vm/unit/destroy.h"
 #include "cluster/pacemaker/ask.h"
+#include "base/os/clock.h"
+#include "cluster/errand/ask.h"
+#include "vm/disks/dirty.h"
 #include "vm/disks/disks.h"
 #include "vm/disks/restoring.h"
 #include "vm/files/file.h"
 #include "vm/disks/volume.h"
 
 #define DRY_RUN 1
+#define REPAIR_MS (ERRAND_LIMIT_MS * 3 / 4) /* unprotect runs this command as an errand */
 
 struct release {
 	bool dry_run;
@@ -144,6 +148,28 @@ static int before(struct destroy_job *j, struct vt_fail *fail)
 	return rc == 0 && r->dry_run ? DRY_RUN : rc;
 }
 
+/* Outside of the cluster, no start would repair a dirty image, and no merge would refuse it. */
+static void repair_images(const struct vt_unitconf *conf)
+{
+	char advice[VM_DIRTY_ADVICE];
+	struct vt_fail fail = {0};
+	struct adopted_vm vm = {.conn = NULL};
+	adopt_vm_open(&vm, VT_LIBVIRT_URI, conf->domain, &fail);
+	DEF_AUTO struct def_vm def = def_read(vm.xml);
+	uint64_t end_ns = vt_boottime_in_ms(REPAIR_MS);
+	struct vt_walk walk =
+	    vt_layers_of(&def, vt_disks_with_volumes(vm.conn, conf->directory, conf->directory));
+	for (const struct vt_layer *l; (l = vt_layers_next(&walk));)
+		if (vm_dirty_repair(l, vt_ms_until(end_ns), &fail) < 0)
+			printf("  a crash has left %s dirty, and a merge into it would destroy "
+			       "data: "
+			       "%s; %s. If it is read-only then, run `%s`\n",
+			       l->path, fail.text,
+			       vm_dirty_advice(VM_DIRTY_FOR_PERSON, conf->name, l->path, advice),
+			       VT_SHELL("chmod", "u+w", l->path));
+	adopt_vm_close(&vm);
+}
+
 static void print_done(const struct destroy_job *j, const struct release *r)
 {
 	const struct vt_unitconf *c = &j->conf;
@@ -194,6 +220,8 @@ enum exit_code release_command(const struct vt_call *call)
 	if (destroy_unit(&j, unit, &fail) < 0)
 		return vt_error(EX_FAILED, "%s: %s", unit, fail.text);
 	print_done(&j, &r);
+	if (!r.dry_run)
+		repair_images(&j.conf);
 	return EX_DONE;
 }
 
