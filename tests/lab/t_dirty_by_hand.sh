@@ -22,3 +22,9 @@ let_run 15
 virsh_on "$host" blockcommit vm1 vdb --active --wait --pivot >/dev/null 2>&1
 need "the guest writes to another place" put 3
 check "all data is unchanged" has 1 2 3
+
+need "another snapshot" virsh_on "$host" snapshot-create-as vm1 noon --disk-only --atomic --no-metadata --diskspec vda,snapshot=no
+need "more data" put 4
+need "another commit has marked an image" eval 'begins_commit && qemu_dies "$host"'
+need "a person starts it again" wait_for 30 virsh_on "$host" start vm1
+check "repair-disks sends nobody to a backup for that" lacks 'from a backup' eval 'job "$host" repair-disks vm1; :'
