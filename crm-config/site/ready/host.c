@@ -8,6 +8,7 @@
 #include "crm-config/site/host/parts.h"
 #include "crm-config/site/ready/judge.h"
 #include "crm-config/site/ready/moves.h"
+#include "crm-config/site/ready/tend.h"
 #include "vm/disks/restoring.h"
 #include "cluster/errand/claim.h"
 
@@ -39,6 +40,7 @@ static void judge(struct ready_site *site, struct work *w, struct host_libvirt *
 	w->host.own.zone = vt_zone_here();
 	host_inspect_memory(&w->host.vms.memory);
 	for (unsigned i = 0; i < site->units; i++) {
+		ready_tend(host_libvirt_connection(libvirt), &site->unit[i]);
 		host_inspect_domain(libvirt, &site->unit[i], site->resource[i].config,
 				    &w->domain[i]);
 		w->domain[i].being_restored =

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * vmtwin-ready: judges for each unit whether this host could run its VM (base/report/ready.h), with
- * the code of `vmtwin-config check`, and reports to vmtwind. It changes nothing.
+ * the code of `vmtwin-config check`, and reports to vmtwind. Only tend.c changes anything.
  *
  *   main.c     what has changed; each part runs in a child, because libvirt or a disk may hang
  *   pace.c     when to judge
@@ -10,6 +10,7 @@
  *   gather_cluster.c, cluster.c  check fencing, quorum, and where Pacemaker would
  *              start the VM
  *   stop.c     whether a command may stop a VM now
+ *   tend.c     looks after the files of a VM for which no agent is called
  *   trials.c   has libvirt start a copy of each VM periodically
  */
 #ifndef VMTWIN_CRM_CONFIG_SITE_READY_JUDGE_H

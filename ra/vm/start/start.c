@@ -34,11 +34,13 @@
 #include "ra/vm/storage/tpm.h"
 #include "ra/vm/storage/volumes.h"
 #include "backup/drill/end.h"
+#include "vm/running/tending.h"
 #include "vm/trial/record.h"
 #include "vm/unit/record.h"
 
 #define POLL_MS 200
-#define FOLLOW_MS 5000 /* for the saved definition */
+#define TENDING_MS 3000 /* a start goes on without that lock rather than fail */
+#define FOLLOW_MS 5000	/* for the saved definition */
 /* percent of the time limit; then start gives up by itself, well before the guard does
  * (EXIT_SHARE) */
 #define START_SHARE 85
@@ -322,6 +324,8 @@ enum ocf_code vm_start(struct ocf_run *run, struct guard_note *note, void *arg)
 		vm_finish_live_move(vm, dom);
 		return OCF_SUCCESS;
 	}
+	if (vm->unit)
+		vm_tending_lock(vm->unit, TENDING_MS); /* until this process ends */
 	enum ocf_code refused = vm_refuse_half_restored(vm);
 	if (refused != OCF_SUCCESS)
 		return refused;

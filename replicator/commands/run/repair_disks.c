@@ -8,6 +8,7 @@
 #include "vm/disks/dirty.h"
 #include "vm/disks/next_start.h"
 #include "vm/running/dirty_layer.h"
+#include "vm/running/qemu_proc.h"
 
 #define REPAIR_MS (12 * 3600 * 1000) /* a terabyte takes minutes on a slow disk */
 
@@ -25,11 +26,11 @@ static enum exit_code repair_layer(struct disks *d, const struct vt_layer *l)
 					vm_dirty_advice(VM_DIRTY_FOR_PERSON, d->conf.name, l->path,
 							advice));
 	return vt_command_error(d->job.cmd, EX_FAILED,
-				"%s: %s is not repaired, and stays read-only: %s. If you can "
-				"correct that, run this command again. Otherwise restore the VM "
-				"from a backup; see `%s`",
-				d->conf.name, l->path, fail.text,
-				VT_SHELL("vmtwin", "backup", "--list", d->conf.name));
+				"%s: %s is not repaired: %s. If you can correct that, run this "
+				"command again. Otherwise copy the disk to a new image with "
+				"qemu-img convert while the VM is off, and enter that in its "
+				"definition",
+				d->conf.name, l->path, fail.text);
 }
 
 /* The VM is off, and this host is its primary. */
@@ -83,6 +84,11 @@ static enum exit_code repair_disks(struct disks *d)
 {
 	struct vt_fail fail = {0};
 	bool repairable = false;
+	if (!d->dom && qemu_proc_find(d->conf.domain) > 0)
+		return job_fail(&d->job,
+				"the VM was started past the cluster; run `%s`, and then this "
+				"command again",
+				VT_SHELL("vmtwin", "start", d->conf.name));
 	if (!d->dom)
 		return repair_all(d);
 	const struct vt_disks where = disks_walk(d, &d->live).where;

@@ -92,15 +92,20 @@ static bool is_writable(const char *path)
 	return stat(path, &st) != 0 || (st.st_mode & (S_IWUSR | S_IWGRP | S_IWOTH));
 }
 
-int vm_dirty_guard(const struct vt_layer *l, enum vm_dirt dirt, struct vt_fail *fail)
+bool vm_dirty_needs_guard(const struct vt_layer *l, enum vm_dirt dirt)
 {
 	if (l->place != VT_IN_UNIT || !l->qcow2)
+		return false;
+	if (dirt == VM_CLEAN)
+		return vm_is_sealed(l->now);
+	return is_writable(l->now);
+}
+
+int vm_dirty_guard(const struct vt_layer *l, enum vm_dirt dirt, struct vt_fail *fail)
+{
+	if (!vm_dirty_needs_guard(l, dirt))
 		return 0;
-	int rc = 0;
-	if (dirt != VM_CLEAN && is_writable(l->now))
-		rc = change(l->path, vm_seal);
-	else if (dirt == VM_CLEAN && vm_is_sealed(l->now))
-		rc = change(l->path, vm_unseal);
+	int rc = change(l->path, dirt == VM_CLEAN ? vm_unseal : vm_seal);
 	if (rc < 0)
 		return vt_fail(fail, rc, "cannot change the permissions of %s: %s", l->path,
 			       strerror(-rc));

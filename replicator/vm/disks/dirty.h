@@ -34,6 +34,8 @@ enum vm_dirt vm_dirt_of(const struct vt_layer *layer, bool in_job);
  * use. Returns 0, also for all other layers, or a negative errno with the reason in fail.
  */
 int vm_dirty_guard(const struct vt_layer *layer, enum vm_dirt dirt, struct vt_fail *fail);
+/* Returns true if vm_dirty_guard() would change the layer. It does not enter the unit's mount. */
+bool vm_dirty_needs_guard(const struct vt_layer *layer, enum vm_dirt dirt);
 
 /*
  * Makes a layer safe for a start. The VM must be off. If the layer is dirty, it is repaired within
