@@ -778,7 +778,7 @@ examples.
 		Show the newest backup, or the backup _POINT_, instead of the present files. This works on either host. Beside its files, the folder has
 		a read-only image for each disk, named as the disk is: vda, vdb. For _COMMAND_, the backup also takes the place of the unit's directory,
 		so that no image leads to a file of the running VM. If that directory does not exist, it is made, and stays empty.
-		The view fails if the backup is damaged, if one of its disks cannot be shown, or if the directory is removed or replaced meanwhile.
+		Damaged data gives the command an input/output error. The view fails if one of its disks cannot be shown, or if the directory is removed or replaced meanwhile.
 
 # EXIT STATUS
 

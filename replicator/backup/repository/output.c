@@ -35,6 +35,7 @@ enum problem {
 	FULL,
 	PANIC,
 	PASSWORD,
+	NO_KEY,
 	ROLLED_BACK,
 	MOVED,
 	BAD_CACHE,
@@ -67,13 +68,14 @@ static const struct sign {
      {"No space left", "Insufficient free space", "Not enough free space", "quota exceeded",
       "The storage quota", "Insufficient Storage", "SSH_FX_FAILURE"}},
     {PASSWORD, {"is incorrect", "wrong password"}},
+    {NO_KEY, {"No key entry found"}},
     {ROLLED_BACK, {"is newer than repository"}},
     {MOVED, {"Repository access aborted"}},
     {BAD_CACHE, {"failed integrity check: " VT_CACHE_DIR}},
     {DAMAGED,
      {"integrity error", "IntegrityError", "not found in repository", "check, errors found",
       "complete, problems found", "Inconsistency detected", "has no manifest"}},
-    {DAMAGED, {DISK_ERRORS, "circuit breaker open"}},
+    {DAMAGED, {DISK_ERRORS, "circuit breaker open", "damaged (all-zero) chunks"}},
     {DAMAGED,
      {"ciphertext verification failed", "repository contains errors", "LoadIndex returned errors",
       "invalid data returned", "not found in index"}},
@@ -290,6 +292,12 @@ static int advise(const struct backup_conf *conf, const char *host, enum problem
 		return vt_fail(f, -EIO,
 			       "%s has other files; name a new folder below it in " VT_BACKUP_CONF,
 			       conf->shown);
+	case NO_KEY:
+		return vt_fail(f, -EIO,
+			       "the repository has lost its key. Give it back with 'borg key "
+			       "import' "
+			       "from your copy, or from " VT_EVENTS_DIR
+			       "/borg.key on a host that has checked the repository");
 	case ROLLED_BACK:
 		return vt_fail(f, -EIO,
 			       "the repository is older than %s remembers. If you have rolled it "

@@ -198,7 +198,7 @@ int backup_mount(struct backup_mount *m, const struct backup_repository *r,
 }
 
 /*
- * Neither engine reports damage in a mount: borg ends, and restic only fails the read. So the point
+ * Neither engine reports damage in a mount: it only fails the read, or borg ends. So the point
  * is read once more to find the reason, if that takes little time.
  */
 int backup_mount_check(const struct backup_mount *m, bool suspected, struct vt_fail *fail)
@@ -207,7 +207,7 @@ int backup_mount_check(const struct backup_mount *m, bool suspected, struct vt_f
 	struct backup_point point = m->point;
 	enum backup_engine engine = m->repository->conf.engine;
 	bool ended = statfs(m->at, &unused) != 0 || vt_mount_at(m->at, NULL, 0, NULL) != 1;
-	if (!ended && !(suspected && engine == BACKUP_RESTIC))
+	if (!ended && !suspected)
 		return 0;
 	bool is_read = backup_is_small(&(struct backup_points){&point, 1});
 	if (is_read && backup_read_point(m->repository, &point, fail) < 0)

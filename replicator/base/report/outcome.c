@@ -227,7 +227,9 @@ int64_t vt_outcome_awaited(const char *unit, bool configured)
 
 void vt_outcome_forget(const char *unit)
 {
-	char path[PATH_MAX];
+	char path[PATH_MAX], former[PATH_MAX];
+	const char *read_back = vt_outcome_table[VT_READ_BACK].suffix;
+	rename(path_of(unit, read_back, path), path_of(VT_FORMER_UNIT, read_back, former));
 	for (enum vt_outcome_kind k = 0; k < VT_OUTCOMES; k++)
 		unlink(path_of(unit, vt_outcome_table[k].suffix, path));
 	unlink(path_of(unit, PICTURE, path));

@@ -95,7 +95,12 @@ int vt_outcome_merge(const char *unit, enum vt_outcome_kind kind, const struct v
 int64_t vt_outcome_awaited(const char *unit, bool configured);
 /* Creates VT_EVENTS_DIR if it is missing, readable by every account whatever the umask is. */
 void vt_events_dir_make(void);
-/* Deletes all outcomes of a unit that is gone, because a later unit may get its name. */
+/* No unit has this name. Its read-back is that of the last unit that is gone. */
+#define VT_FORMER_UNIT ""
+/*
+ * Deletes all outcomes of a unit that is gone, because a later unit may get its name. What it knew
+ * of the repository passes to VT_FORMER_UNIT.
+ */
 void vt_outcome_forget(const char *unit);
 
 /*

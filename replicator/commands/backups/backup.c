@@ -101,6 +101,7 @@ static enum exit_code save_here(struct backup *b, const struct vt_unitconf *unit
 {
 	char took[VT_DURATION_TEXT];
 	struct vt_fail fail = {0};
+	const struct backup_vm vm = backup_vm_of(b->unit);
 	int rc = backup_list_and_check_if_due(b, &fail);
 	if (rc == 0 && b->if_due && has_fresh_point(b))
 		return EX_DONE;
@@ -126,9 +127,11 @@ static enum exit_code save_here(struct backup *b, const struct vt_unitconf *unit
 			"the repository has no free space, and is not pruned while it is damaged; "
 			"make room on its disk, or begin a new one as \"Damage\" in " BACKUP_GUIDE
 			" describes");
-	if (rc == 0)
+	/* The VM may have been deleted meanwhile, and another one may get its name. */
+	bool is_still_there = strcmp(backup_vm_of(b->unit).uuid, vm.uuid) == 0;
+	if (is_still_there && rc == 0)
 		record(b, VT_GOOD_BACKUP, b->save.point.moment, "");
-	else
+	else if (is_still_there)
 		record(b, VT_FAILED_BACKUP, time(NULL), fail.text);
 	if (rc < 0)
 		return failed(b, fail.text);

@@ -30,7 +30,8 @@ static void record_for_all(const struct backup *b, enum vt_outcome_kind kind,
 
 static struct vt_outcome newest(const struct backup *b, enum vt_outcome_kind kind)
 {
-	struct vt_outcome found = {.order = 0}, one;
+	struct vt_outcome found, one;
+	vt_outcome_load(VT_FORMER_UNIT, kind, &found);
 	for (int i = 0; i < b->unit_count; i++)
 		if (vt_outcome_load(b->units[i], kind, &one) && one.order > found.order)
 			found = one;
