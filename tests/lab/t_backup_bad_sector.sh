@@ -93,6 +93,16 @@ unchecked() {
 	check "$what: it leaves no point" are_equal "$point" "$(points)"
 	on "$second" rmdir /var/lib/vmtwin/borg.key
 }
+# A point that claims a TiB makes the repository large, as that of every real site is.
+in_large() {
+	[ "$engine" = borg ] || return 0
+	need "$what: a large point" by_hand "$second" "borg create --comment bytes=$((1 << 40)) ::vmtwin-00000000-large-20200101T010000Z /etc/hostname"
+	need "$what: a sector goes bad" goes_bad "$(files_in data | tail -n 1)" $((4 << 20))
+	need "$what: the backup cannot be restored" not can_fetch "$point"
+	check "$what: the check finds it" says 1 'damaged.*backup --repair' job "$second" backup --check
+	check "$what: the next backup fails" says 1 damaged job "$second" backup vm1
+	check "$what: the older one no longer counts" lacks 'last good one' status_has 'backup of vm1'
+}
 
 host=$(vm_host) second=$(second)
 need "the VM is off, so that only the test changes its data" job "$host" stop vm1
@@ -101,7 +111,7 @@ need "data" on "$host" dd if=/dev/urandom of="$vm_dir/a.raw" bs=1M count=40 conv
 need "a share" nas_begins
 need "its disk can be sick" sick_share
 # restic tries an unreadable file for minutes.
-declare -A some_faults=([borg]="in_data in_index in_list in_config on_server unchecked" [restic]=in_data)
+declare -A some_faults=([borg]="in_data in_index in_list in_config on_server unchecked in_large" [restic]=in_data)
 for release in ${VT_RELEASES:-bookworm $(short_or_long "" trixie)}; do
 	use_engines_of "$release"
 	for engine in ${VT_PARTS:-borg restic}; do
