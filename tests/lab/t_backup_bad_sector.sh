@@ -103,6 +103,13 @@ in_large() {
 	check "$what: the next backup fails" says 1 damaged job "$second" backup vm1
 	check "$what: the older one no longer counts" lacks 'last good one' status_has 'backup of vm1'
 }
+# restic keeps a backup's list of files in a small pack of its own.
+in_tree() {
+	[ "$engine" = restic ] || return 0
+	need "$what: a sector goes bad" goes_bad "$(files_in data | head -n 1)" 0
+	check "$what: the check finds it" says 1 'damaged.*backup --repair' job "$second" backup --check
+	check "$what: the backup no longer counts" lacks 'last good one' status_has 'backup of vm1'
+}
 
 host=$(vm_host) second=$(second)
 need "the VM is off, so that only the test changes its data" job "$host" stop vm1
@@ -111,7 +118,7 @@ need "data" on "$host" dd if=/dev/urandom of="$vm_dir/a.raw" bs=1M count=40 conv
 need "a share" nas_begins
 need "its disk can be sick" sick_share
 # restic tries an unreadable file for minutes.
-declare -A some_faults=([borg]="in_data in_index in_list in_config on_server unchecked in_large" [restic]=in_data)
+declare -A some_faults=([borg]="in_data in_index in_list in_config on_server unchecked in_large in_tree" [restic]=in_data)
 for release in ${VT_RELEASES:-bookworm $(short_or_long "" trixie)}; do
 	use_engines_of "$release"
 	for engine in ${VT_PARTS:-borg restic}; do
