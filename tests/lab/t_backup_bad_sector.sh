@@ -110,6 +110,16 @@ in_tree() {
 	check "$what: the check finds it" says 1 'damaged.*backup --repair' job "$second" backup --check
 	check "$what: the backup no longer counts" lacks 'last good one' status_has 'backup of vm1'
 }
+# The repair is killed when it has moved the unreadable file away.
+repair_is_cut() {
+	local file
+	[ "$engine" = borg ] || return 0
+	file=$(files_in data | tail -n 1)
+	need "$what: a sector goes bad" goes_bad "$file" $((4 << 20))
+	quiet_on "$second" strace -o /dev/null -e trace=rename -e inject=rename:error=EINTR:signal=KILL:when=2 vmtwin backup --repair --yes >/dev/null
+	check "$what: it is typed again" says 1 'the damaged data is taken out' repair
+	check "$what: the repository still has the readable data" test "$(quiet_on "$second" du -sm "$repository/data" | cut -f1)" -ge 39
+}
 
 host=$(vm_host) second=$(second)
 need "the VM is off, so that only the test changes its data" job "$host" stop vm1
@@ -118,7 +128,7 @@ need "data" on "$host" dd if=/dev/urandom of="$vm_dir/a.raw" bs=1M count=40 conv
 need "a share" nas_begins
 need "its disk can be sick" sick_share
 # restic tries an unreadable file for minutes.
-declare -A some_faults=([borg]="in_data in_index in_list in_config on_server unchecked in_large in_tree" [restic]=in_data)
+declare -A some_faults=([borg]="in_data in_index in_list in_config on_server unchecked in_large in_tree repair_is_cut" [restic]=in_data)
 for release in ${VT_RELEASES:-bookworm $(short_or_long "" trixie)}; do
 	use_engines_of "$release"
 	for engine in ${VT_PARTS:-borg restic}; do
