@@ -120,6 +120,15 @@ repair_is_cut() {
 	check "$what: it is typed again" says 1 'the damaged data is taken out' repair
 	check "$what: the repository still has the readable data" test "$(quiet_on "$second" du -sm "$repository/data" | cut -f1)" -ge 39
 }
+# A cable was loose, or the share was away.
+comes_back() {
+	[ "$engine" = borg ] || return 0
+	need "$what: a sector goes bad" goes_bad "$(files_in data | tail -n 1)" $((4 << 20))
+	need "$what: the check finds it" says 1 'damaged.*backup --repair' job "$second" backup --check
+	need "$what: it can be read again" eval 'health_line well >"$lab_dir/share.health" && can_fetch "$point"'
+	check "$what: the check says so" says 0 'all its backups are whole again' job "$second" backup --check
+	check "$what: the backup counts again" says 0 'last good one' status_has 'backup of vm1'
+}
 
 host=$(vm_host) second=$(second)
 need "the VM is off, so that only the test changes its data" job "$host" stop vm1
@@ -128,7 +137,7 @@ need "data" on "$host" dd if=/dev/urandom of="$vm_dir/a.raw" bs=1M count=40 conv
 need "a share" nas_begins
 need "its disk can be sick" sick_share
 # restic tries an unreadable file for minutes.
-declare -A some_faults=([borg]="in_data in_index in_list in_config on_server unchecked in_large in_tree repair_is_cut" [restic]=in_data)
+declare -A some_faults=([borg]="in_data in_index in_list in_config on_server unchecked in_large in_tree repair_is_cut comes_back" [restic]=in_data)
 for release in ${VT_RELEASES:-bookworm $(short_or_long "" trixie)}; do
 	use_engines_of "$release"
 	for engine in ${VT_PARTS:-borg restic}; do
