@@ -129,6 +129,13 @@ comes_back() {
 	check "$what: the check says so" says 0 'all its backups are whole again' job "$second" backup --check
 	check "$what: the backup counts again" says 0 'last good one' status_has 'backup of vm1'
 }
+is_listed() {
+	[ "$engine" = borg ] || return 0
+	need "$what: a sector goes bad" goes_bad "$(files_in data | tail -n 1)" $((4 << 20))
+	check "$what: a view says so" says fail damaged job "$second" view vm1 --backup -- cp a.raw /dev/null
+	need "$what: the check names the backup" says 1 "damaged: $point" job "$second" backup --check
+	check "$what: the list does not offer it without a warning" says 0 'damaged' job "$second" backup --list vm1
+}
 
 host=$(vm_host) second=$(second)
 need "the VM is off, so that only the test changes its data" job "$host" stop vm1
@@ -137,7 +144,7 @@ need "data" on "$host" dd if=/dev/urandom of="$vm_dir/a.raw" bs=1M count=40 conv
 need "a share" nas_begins
 need "its disk can be sick" sick_share
 # restic tries an unreadable file for minutes.
-declare -A some_faults=([borg]="in_data in_index in_list in_config on_server unchecked in_large in_tree repair_is_cut comes_back" [restic]=in_data)
+declare -A some_faults=([borg]="in_data in_index in_list in_config on_server unchecked in_large in_tree repair_is_cut comes_back is_listed" [restic]=in_data)
 for release in ${VT_RELEASES:-bookworm $(short_or_long "" trixie)}; do
 	use_engines_of "$release"
 	for engine in ${VT_PARTS:-borg restic}; do
