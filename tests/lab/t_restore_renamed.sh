@@ -8,13 +8,27 @@
 . "$test_home/lib/restore.sh"
 
 host=$(vm_host) to=$(second)
+head -c 12M /dev/urandom >"$world/a.raw"
 use_engine borg
 back_up
+whole=$point
+# A point that claims a TiB makes the repository large, so that a night reads only a share.
+use_engine restic
+need "data" on "$host" dd if=/run/world/a.raw of="$vm_dir/a.raw" conv=fsync bs=1M status=none
+back_up
+need "a second repository is large" by_hand "$to" "restic backup --tag good,vmtwin-00000000-large-20200101T010000Z,bytes=$((1 << 40)) /etc/hostname"
+need "... and rots" rot "$(largest_file)"
+need "... as the check finds" says 1 'damaged.*backup --repair' job "$to" backup --check
 need "vm1 is given back" job "$host" unprotect vm1
 need "... renamed" virsh_on "$host" domrename vm1 erp
 quiet_on "$to" virsh -q undefine vm1 --keep-nvram --keep-tpm
 need "... and protected as erp" job "$host" protect erp --directory "${vm_dir%/*}/erp"
 need "the old copy is deleted" on "$to" rm -r "$vm_dir" "$store"
+
+need "erp has the same data" on "$host" dd if=/run/world/a.raw of="${vm_dir%/*}/erp/a.raw" conv=fsync bs=1M status=none
+check "no backup of erp builds on the damaged data" says 1 damaged job "$to" backup erp
+need "the first repository" configure "borg = $nas/borg"
+point=$whole
 
 uuid=$(virsh_on "$host" domuuid erp)
 check "erp lists its old point" says 0 "$point" job "$to" backup --list erp
