@@ -26,6 +26,14 @@ define_namesake() {
 	<domain type=\"qemu\"><name>vm1</name><memory>16384</memory><os><type>hvm</type></os><devices><disk type=\"file\" device=\"disk\">
 	<driver type=\"qcow2\"/><source file=\"/var/lib/libvirt/images/new.qcow2\"/><target dev=\"vda\" bus=\"virtio\"/></disk></devices></domain>"'
 }
+# The backup goes to a repository of its own. It waits before its last step, for as long as $world/waits exists.
+backup_waits() { # HOST
+	repository=$nas/late
+	make_repository restic &&
+		on "$1" sed -i '1a [ "$1" != tag ] || { touch /run/world/waits; while [ -e /run/world/waits ]; do sleep 0.2; done; }' /usr/local/bin/restic &&
+		on "$1" bash -c 'setsid bash -c "vmtwin backup vm1; echo \$? >/run/world/backup.code" >/run/world/backup.out 2>&1 </dev/null &' &&
+		wait_for 120 test -e "$world/waits"
+}
 
 declare -A last plain
 old_uuid=$(virsh_on "$(vm_host)" domuuid vm1)
@@ -35,9 +43,13 @@ for engine in borg restic; do
 	last[$engine]=$(copy_point "$point" 7 "uuid=$old_uuid") plain[$engine]=$(copy_point "$point" 8)
 	need "$engine: the VM's backups are a week old" delete_point "$point"
 done
+need "a last backup has read the VM, and waits" backup_waits "$(second)"
 need "the VM is deleted" says 0 'backups and its log are kept' job host1 delete vm1 --yes
+need "that backup ends" eval 'rm "$world/waits" && wait_for 120 test -s "$world/backup.code"'
+need "restic no longer waits" nas_begins
 need "another VM gets its name" define_namesake
 need "... and is protected" job host1 protect vm1
+for host in host1 host2; do check "$host: the new VM has no last good backup" lacks 'last good one' job $host status; done
 
 for engine in borg restic; do
 	repository=$nas/$engine
