@@ -9,6 +9,7 @@
 . "$test_home/lib/restore.sh"
 
 listed() { quiet_on host1 vmtwin backup --list --json "$@" | jq -r '.points[].name'; } # [UNIT]
+primary() { state_is host1 PRIM && echo host1 || echo host2; }
 newest() { points | tail -n 1; }
 # Saves a point's files again under an earlier date, and prints the new name.
 copy_point() { # POINT DAYS [NOTE]
@@ -50,6 +51,7 @@ need "restic no longer waits" nas_begins
 need "another VM gets its name" define_namesake
 need "... and is protected" job host1 protect vm1
 for host in host1 host2; do check "$host: the new VM has no last good backup" lacks 'last good one' job $host status; done
+need "the new VM is off" eval 'job host1 set vm1 stop_tries=1 && job host1 stop vm1'
 
 for engine in borg restic; do
 	repository=$nas/$engine
@@ -60,6 +62,9 @@ for engine in borg restic; do
 	check "$engine: a restore takes none of them" says 1 'only of another one' job host1 restore vm1 --yes
 	check "$engine: nor does a view" says 1 'only of another one' job host1 view vm1 --backup -- true
 	check "$engine: a named one does not replace the new VM" says 1 'another VM; add --as' job host1 restore vm1 "${plain[$engine]}" --yes
+	need "$engine: the new VM loses its definition" on "$(primary)" mv "$vm_dir/vm1.xml" /srv/
+	check "$engine: a restore still takes none of them" says 1 'another' job host1 restore vm1
+	need "$engine: the definition is back" on "$(primary)" mv /srv/vm1.xml "$vm_dir/"
 	recent=$(copy_point "${last[$engine]}" 0 "uuid=$old_uuid") || fail "$engine: no backup of this night"
 	need "$engine: the timer runs" on_both vmtwin backup --due
 	need "$engine: the deleted VM's backup of this night does not count for the new VM" has_points 1
