@@ -9,6 +9,7 @@
 #include "base/os/read_file.h"
 #include "base/os/replace.h"
 #include "base/os/spawn.h"
+#include "base/os/domain_files.h"
 #include "base/paths.h"
 #include "base/text/shell.h"
 #include "vm/definition/definition.h"
@@ -28,12 +29,13 @@ struct backup_vm backup_vm_of(const char *unit)
 	struct backup_vm vm = {.unit = unit};
 	struct vt_unitconf conf;
 	struct vt_fail doubt;
-	char *xml = NULL;
-	if (vt_unitconf_load(&conf, VT_UNIT_DIR, unit, NULL) >= 0)
-		xml =
-		    vm_read_file(VT_WORD("%s/data/%s.xml", conf.store, conf.domain), &doubt, NULL);
+	if (vt_unitconf_load(&conf, VT_UNIT_DIR, unit, NULL) < 0)
+		return vm;
+	char *xml = vm_read_file(VT_WORD("%s/data/%s.xml", conf.store, conf.domain), &doubt, NULL);
 	take_uuid(vm.uuid, xml);
 	free(xml);
+	if (!vm.uuid[0]) /* a lost definition is a reason for a restore */
+		vt_domain_uuid_here(conf.domain, vm.uuid);
 	return vm;
 }
 
