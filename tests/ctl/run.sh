@@ -151,6 +151,8 @@ destroy() { "$vmtwin" destroy vm1 --unit-dir "$units" --keep-data "$@"; }
 . tests/ctl/advice.sh
 # shellcheck source=tests/ctl/spelling.sh
 . tests/ctl/spelling.sh
+# shellcheck source=tests/ctl/stored.sh
+. tests/ctl/stored.sh
 
 case $VT_TEST in
 advice_*) test=(with_advice "advice_of_${VT_TEST#advice_}") ;;

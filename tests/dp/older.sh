@@ -76,14 +76,23 @@ has_btrfs() {
 	command -v mkfs.btrfs >/dev/null || { skip "no mkfs.btrfs"; return 1; }
 }
 
-# A unit on both hosts, whose workers are not started yet. [LINE...]: of its file. MKFS: who makes the file systems; FS_MIB: size of each
-# host's disk; DISKS: who adjusts them when they are mounted; FILL: who makes the VM's files
-workers_made() {
-	local n dir line
+cluster_begins() {
 	[ -d /etc/corosync ] || { fail "no /etc/corosync"; return; }
 	mkdir -p "$WORK/key"
 	head -c 256 /dev/zero >"$WORK/key/authkey"
 	mount --bind "$WORK/key" /etc/corosync # in the mount namespace of run.sh
+	: >"$WORK/err"
+	: >"$WORK/out" # before anybody looks at it
+	rm -f "$WORK/in"
+	mkfifo "$WORK/in"
+	"$BUILD/tests/worker-pair" vm1 "$(host a)/run" "$(host b)/run" <"$WORK/in" >"$WORK/out" 2>&1 &
+	exec 9>"$WORK/in"
+}
+
+# A unit on both hosts, whose workers are not started yet. [LINE...]: of its file. MKFS: who makes the file systems; FS_MIB: size of each
+# host's disk; DISKS: who adjusts them when they are mounted; FILL: who makes the VM's files
+workers_made() {
+	local n dir line
 	for n in a b; do
 		dir=$(host $n)
 		mkdir -p "$dir"/{run,fs,units,log}
@@ -104,12 +113,7 @@ workers_made() {
 			sed -i -e "\$a $line" -e "/^${line%% *} /d" "$(host $n)/units/vm1.conf"
 		done
 	done
-	: >"$WORK/err"
-	: >"$WORK/out" # before anybody looks at it
-	rm -f "$WORK/in"
-	mkfifo "$WORK/in"
-	"$BUILD/tests/worker-pair" vm1 "$(host a)/run" "$(host b)/run" <"$WORK/in" >"$WORK/out" 2>&1 &
-	exec 9>"$WORK/in"
+	cluster_begins
 }
 
 # Both hold the same, and a has the VM.

@@ -556,6 +556,10 @@ test_close_while_open() {
 . tests/dp/commits.sh
 # shellcheck source=tests/dp/lacking.sh
 . tests/dp/lacking.sh
+# shellcheck source=tests/dp/stored.sh
+. tests/dp/stored.sh
+# shellcheck source=tests/stored/record-stores.sh
+. tests/stored/record-stores.sh
 
 fresh
 declare -F "$VT_TEST" >/dev/null || fail "there is no such test" || exit
