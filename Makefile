@@ -154,12 +154,11 @@ MONITORING := $(addprefix packaging/monitoring/,prometheus-rules.yml grafana-das
 CONSOLE := $(addprefix console/,index.html manifest.json console.css) $(wildcard console/*.js)
 .PHONY: install uninstall
 install: all
+	$(if $(DESTDIR),,@packaging/may-install)
 	install -d $(DESTDIR)$(PREFIX)/sbin $(DESTDIR)$(PREFIX)/libexec/vmtwin \
 		$(DESTDIR)$(PREFIX)/lib/ocf/resource.d/vmtwin $(DESTDIR)/etc/vmtwin/units
 	install -m 755 $(BUILD)/vmtwind $(BUILD)/vmtwin $(BUILD)/vmtwin-config $(BUILD)/fence_vmtwin $(DESTDIR)$(PREFIX)/sbin/
 	install -m 755 $(HELPERS:%=$(BUILD)/%) packaging/may-remove $(DESTDIR)$(PREFIX)/libexec/vmtwin/
-# Programs of an older release that still run during an upgrade start it by this name.
-	ln -sf ../../sbin/vmtwin $(DESTDIR)$(PREFIX)/libexec/vmtwin/vmtwin-jobs
 	install -d $(DESTDIR)$(UNITDIR) $(DESTDIR)$(COMPLETIONS)
 	install -m 644 $(SERVICES:%=packaging/%) $(DESTDIR)$(UNITDIR)/
 	install -D -m 644 packaging/sysusers.conf $(DESTDIR)$(PREFIX)/lib/sysusers.d/vmtwin.conf
@@ -176,7 +175,7 @@ install: all
 uninstall:
 	$(if $(DESTDIR),,@packaging/may-remove)
 	rm -f $(addprefix $(DESTDIR)$(PREFIX)/,sbin/vmtwind sbin/vmtwin sbin/vmtwin-config sbin/fence_vmtwin \
-		$(HELPERS:%=libexec/vmtwin/%) libexec/vmtwin/vmtwin-jobs libexec/vmtwin/may-remove lib/ocf/resource.d/vmtwin/mirror lib/ocf/resource.d/vmtwin/vm) \
+		$(HELPERS:%=libexec/vmtwin/%) libexec/vmtwin/may-remove lib/ocf/resource.d/vmtwin/mirror lib/ocf/resource.d/vmtwin/vm) \
 		$(DESTDIR)/etc/needrestart/conf.d/vmtwin.conf $(DESTDIR)/etc/logrotate.d/vmtwin $(SERVICES:%=$(DESTDIR)$(UNITDIR)/%) $(DESTDIR)$(COMPLETIONS)/vmtwin $(DESTDIR)$(COMPLETIONS)/vmtwin-config \
 		$(addprefix $(DESTDIR)$(PREFIX)/lib/systemd/system/,$(SYSTEMD_FILES)) $(DESTDIR)$(PREFIX)/lib/sysusers.d/vmtwin.conf \
 		$(DESTDIR)/etc/apt/apt.conf.d/51vmtwin $(DESTDIR)$(PREFIX)/lib/tmpfiles.d/vmtwin.conf
@@ -510,7 +509,7 @@ build-unit: build-product $(UNIT_TESTS)
 build-lab: build-product lab-tree lab-tools guest
 build-npm: $(NODE_TOOLS)
 build-release:
-	@tests/lab/release $(BUILD) fc7ca90f || [ $$? = 75 ]
+	@tests/lab/release $(BUILD) || [ $$? = 75 ]
 # deps may bring pkg-config and the libraries' flags, which are asked for when the makefile is read: a new make after it.
 deps:
 	@packaging/deps check

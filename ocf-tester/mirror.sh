@@ -113,7 +113,7 @@ check "mirror: ... the worker is dead" gone "$pid"
 check "mirror: ... nothing is mounted" unmounted "$dir"
 kill -CONT "$standin_pid"
 
-# --- vmtwind gone, a worker alive that can't be asked: of an older release ---
+# --- vmtwind gone, a worker alive that can't be asked, as while it starts ---
 fault 'worker-start old'
 mirror start; pid=$(worker_pid u1); standin_kill
 check "mirror: the worker survives vmtwind" alive "$pid"

@@ -194,10 +194,7 @@ static enum ocf_code query_state(const struct mirror *m)
 		 */
 		if (!unknown && by_worker(m, &why, &code))
 			return code;
-		/*
-		 * A worker cannot be asked while it is starting, or if it is of an older release.
-		 * vmtwind may be back in time.
-		 */
+		/* A worker cannot be asked while it is starting. vmtwind may be back in time. */
 		bool wait = (unknown || rc == -ECONNREFUSED) && worker_alive(m->unit) != 0 &&
 			    ocf_ms_left(run, WORK_SHARE) > AGAIN_PAUSE_MS;
 		if (!wait)

@@ -43,8 +43,6 @@
 #define VT_COROSYNC_CONF "/etc/corosync/corosync.conf"
 #define VT_AUTHKEY "/etc/corosync/authkey"
 #define VT_CTL_SOCKET "vmtwind.ctl" /* in VT_RUN_DIR: the master's, for agents and commands */
-/* The master's libqb IPC service, for releases that do not know VT_CTL_SOCKET. */
-#define VT_IPC_NAME "vmtwind"
 /* The prefixes of the domain names of trial starts and of drills. */
 #define VT_TRIAL_PREFIX "vmtwin-trial-"
 #define VT_DRILL_PREFIX "vmtwin-drill-"

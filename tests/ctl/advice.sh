@@ -457,6 +457,7 @@ advice_of_move() {
 	says "${move[@]}"
 	advised commands/run/move.c 'vmtwin set %s prefer=%s --restart'
 	sed -i '/^prefer/d' "$units/vm1.conf"
+	printf '%s\n' unit0.ready=yes "unit0.ready-no-live=it has a USB stick" >>"$replay_dir/status"
 	says "${move[@]}" # the stand-in for crm_resource refuses it
 	check "a move that the cluster refuses says so" has_said "did not accept the move"
 	says_source commands/job/mover.c 'pcs resource clear %s'
@@ -605,10 +606,7 @@ advice_of_verify() {
 	says "$vmtwin" verify vm1 --delete nonsense
 	advised commands/inspect/verify_kept.c 'vmtwin verify %s --list'
 	compared found=1 listed=1
-	sed -i 's/repaired=1/repaired=0/' "$replay_dir/verify-look.0"
-	says "$vmtwin" verify vm1
-	advised commands/inspect/verify_report.c 'vmtwin verify %s --repair' 2 # there are differences
-	sed -i 's/kind=content/kind=missing/' "$replay_dir/verify-look.0"
+	sed -i 's/repaired=1/repaired=0/; s/kind=content/kind=missing/' "$replay_dir/verify-look.0"
 	says "$vmtwin" verify vm1
 	printf 'rc=-2\ntext=unit vm1 is not started on this host\n' >"$replay_dir/explain"
 	advised commands/inspect/verify_report.c 'vmtwin discard-fork %s --even-so' # on the other host

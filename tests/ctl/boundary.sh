@@ -1,20 +1,17 @@
 # shellcheck shell=bash disable=SC2154 # variables of run.sh
 # SPDX-License-Identifier: GPL-2.0-or-later
-# Who may answer for vmtwind, who may ask it, and releases that know another socket. Sourced by run.sh.
+# Who may answer for vmtwind, who may ask it, and over which workers this release may be installed. Sourced by run.sh.
 
 as_stranger=(setpriv --reuid 1234 --regid 1234 --clear-groups)
 
-# mock WHO... -- ARGUMENT...: something that answers all, run by WHO
+# mock [WHO...]: something that answers all, run by WHO
 mock() {
-	local who=()
-	while [ "$1" != -- ]; do who+=("$1"); shift; done
-	shift
 	rm -rf "$replay_dir" && mkdir -m 777 "$replay_dir"
 	printf 'rc=0\nstate=done\nnodes=h1 h2\nself=h1\nneed_ms=0\nrole=primary\nfailed=0\nunits=0\n' |
 		tee "$replay_dir"/{fence,fence-ready,fence-status,monitor,status,start,stop,promote,explain} >/dev/null
-	coproc MOCK { exec "${who[@]}" "$build/tests/ctl-replay" "$replay_dir" "$@"; }
+	coproc MOCK { exec "$@" "$build/tests/ctl-replay" "$replay_dir"; }
 	holders+=("$MOCK_PID")
-	read -r -t 10 _ <&"${MOCK[0]}" || { fail "ctl-replay does not start as ${who[*]}"; return 1; }
+	read -r -t 10 _ <&"${MOCK[0]}" || { fail "ctl-replay does not start as $*"; return 1; }
 }
 end_mock() { kill "$MOCK_PID" && wait "$MOCK_PID" 2>/dev/null; }
 
@@ -32,10 +29,11 @@ agent() { # AGENT ACTION
 		OCF_RESKEY_unit=vm1 "$build/ra/$1" "$2"
 }
 
-# While vmtwind is away, any account can take the name of the socket that older releases use.
+# A server that is not root's is asked nothing, even if its socket is in the right place.
 test_false_vmtwind() {
 	local not_asked="user 1234, who is not root, answers in its place"
-	mock "${as_stranger[@]}" -- old || return
+	mkdir -m 700 /run/vmtwin
+	mock "${as_stranger[@]}" --inh-caps +dac_override --ambient-caps +dac_override || return
 	mount -t tmpfs none /etc || { skip "no mounts"; return; }
 	mkdir -p /etc/vmtwin/units
 	printf 'directory = /srv/vm1\nhosts = host1, host2\n' >/etc/vmtwin/units/vm1.conf
@@ -51,75 +49,41 @@ test_false_vmtwind() {
 	umount /etc
 }
 
-# Its socket is in a directory of root's alone, and the old one is of no use to others.
-descriptors_of() { find "/proc/$1/fd" -mindepth 1 | wc -l; }
-has_descriptors() { [ "$(descriptors_of "$1")" = "$2" ]; } # PID COUNT
+# Its socket is in a directory of root's alone.
 test_strangers() {
-	local fds
 	mkdir -p /run/vmtwin && chmod 777 /run/vmtwin
-	mock -- || return
+	mock || return
 	same "the directory of sockets" "700 0" "$(stat -c '%a %u' /run/vmtwin)"
 	expect 3 "run this as root" "${as_stranger[@]}" "$build/tests/ctl-call" cmd=status
-	fds=$(descriptors_of "$MOCK_PID")
-	if command -v python3 >/dev/null; then
-		python3 -c 'import os, socket, time
-os.setuid(1234)
-all = [socket.socket(socket.AF_UNIX) for _ in range(300)]
-for s in all:
-	s.connect(b"\0vmtwind".ljust(108, b"\0"))
-print("connected", flush=True)
-time.sleep(300)' >"$work/strangers" &
-		holders+=($!)
-		wait_for 60 test -s "$work/strangers"
-		same "300 connections of a stranger" connected "$(cat "$work/strangers")"
-		quick 0 rc=0 "$build/tests/ctl-call" cmd=status
-		check "... are none" wait_for 20 has_descriptors "$MOCK_PID" "$fds"
-		rm /run/vmtwin/vmtwind.ctl
-		quick 0 rc=0 "$build/tests/ctl-call" cmd=status
-	fi
+	quick 0 rc=0 "$build/tests/ctl-call" cmd=status
 	end_mock
 	rmdir /run/vmtwin
 }
 
-# Each connection of an older release has a socket that any account can send to.
-test_strangers_message() {
-	command -v python3 >/dev/null || { skip "no python3"; return; }
-	mock -- old || return
-	same "a request of root's is answered" "rc=0" "$(timeout 20 python3 -c 'import os, socket, struct, sys
-def name(text):
-	return (b"\0" + text).ljust(108, b"\0")
-def request(text):
-	return struct.pack("<i4xi4x", 1, 16 + len(text)) + text
-root = socket.socket(socket.AF_UNIX)
-root.connect(name(b"vmtwind"))
-root.send(struct.pack("<i4xi4xI4x", -1, 24, 12288)) # as libqb greets
-welcome = root.recv(40 + 3 * 4096, socket.MSG_WAITALL)
-base = welcome[40 + 4096:40 + 2 * 4096].split(b"\0")[0]
-if os.fork() == 0:
-	os.setuid(1234)
-	stranger = socket.socket(socket.AF_UNIX, socket.SOCK_DGRAM)
-	stranger.sendto(request(b"cmd\0fence\0"), name(base + b"-request"))
-	os._exit(0)
-if os.wait()[1] != 0:
-	sys.exit("the stranger could not send")
-own = socket.socket(socket.AF_UNIX, socket.SOCK_DGRAM)
-own.bind(name(base + b"-response"))
-own.connect(name(base + b"-request"))
-own.send(request(b"cmd\0monitor\0"))
-print(own.recv(12288)[24:].split(b"\0")[:2] == [b"rc", b"0"] and "rc=0")' 2>&1)"
-	same "... and a stranger's is not heard" "cmd=monitor " "$(cat "$replay_dir/log")"
-	end_mock
-}
-
-# An upgrade: a command of this release and a vmtwind of before, and the other way round.
-test_releases() {
-	mock -- old || return
-	expect 0 role=primary "$build/tests/ctl-call" cmd=monitor unit=vm1
-	end_mock
-	mock -- || return
-	expect 0 role=primary "$build/tests/ctl-call" cmd=monitor unit=vm1
-	expect 0 role=primary "$build/tests/ctl-call" --old cmd=monitor unit=vm1
-	end_mock
+# The workers before 0.5.0 have the same lock as today's, but their program names no guard. Nor does sleep.
+test_may_install() {
+	local old
+	expect 0 "" packaging/may-install
+	new_vm
+	create --host h1 >/dev/null
+	mkdir -p /run/vmtwin
+	"$build/vmtwin-worker" --conf-dir "$units" --log-dir "$work" vm1 2>"$work/said" &
+	holders+=($!)
+	check "a worker of this release runs" wait_for 30 test -S /run/vmtwin/vm1.ask
+	check "it is no obstacle" says_nothing packaging/may-install upgrade
+	# shellcheck disable=SC2016 # expanded there
+	flock --no-fork /run/vmtwin/old.pid sh -c 'echo $$ >/run/vmtwin/old.pid && exec sleep 300' &
+	old=$!
+	holders+=("$old")
+	wait_for 30 test -s /run/vmtwin/old.pid
+	refused 1 $'these units run in workers older than release 0.5.0: old\n' packaging/may-install upgrade
+	expect 1 "Upgrade both hosts to 0.5.0 first, and restart the workers" packaging/may-install 2
+	expect 1 "Or stop the units" packaging/may-install
+	check "dpkg may take an upgrade back" packaging/may-install abort-upgrade
+	check "... and fill another tree" env DPKG_ROOT="$work" packaging/may-install install
+	kill "$old" && wait "$old"
+	check "the file of an ended worker is no obstacle" says_nothing packaging/may-install upgrade
+	umount -l "$vm_dir" 2>/dev/null
 }
 
 # dumps READY COMMAND...: is there a core dump when it is aborted, once the file READY is there?

@@ -137,14 +137,12 @@ explain_on_terminal() { # DIRECTORY of the replies
 	before=$(cat "$1/status")
 	shown() { typed "" "${explain[@]}" "$@" | tr -d '\r' | sed '/^$/d; /^exit 0$/d'; }
 	move_takes() { # SECONDS, of which Pacemaker allows 600
-		printf '%s\n' "$before" unit0.{,peer.}{ready=yes,hands_over=1,ready-cpu=same} \
+		printf '%s\n' "$before" unit0.{,peer.}{ready=yes,ready-cpu=same} \
 			unit0.peer.ready-{move_mib="$1",move_rate=1024,move_s=600,leave_s=900} >"$reply"
 	}
 	local reply=$1/status
 	move_takes 10
-	printf 'rc=0\ntext=all facts\n' >"$1/explain"
-	expect 0 "all facts" shown # an older worker
-	echo 'brief=the verdict' >>"$1/explain"
+	printf 'rc=0\ntext=all facts\nbrief=the verdict\n' >"$1/explain"
 	same "the outlook comes first" "If host2 If host1 the verdict" "$(shown | head -3 | cut -d ' ' -f 1,2 | xargs)"
 	expect 0 $'the guest keeps running\n(--verbose shows the details)' shown
 	check "no details" lacks 'all facts|its time' shown
@@ -230,7 +228,7 @@ test_move() {
 	holders+=("$MOVER_PID")
 	read -r -t 10 _ <&"${MOVER[0]}" || { fail "ctl-replay does not start"; return; }
 	printf '%s\n' rc=0 unit0.name=vm1 unit0.domain=vm1 unit0.host=host1 unit0.state=PRIM unit0.colour=green unit0.uptodate=1 unit0.peer.host=host2 \
-		unit0.peer.state=SECOND unit0.peer.colour=orange unit0.peer.uptodate=0 >"$dir/status"
+		unit0.peer.state=SECOND unit0.peer.colour=orange unit0.peer.uptodate=0 unit0.ready=yes "unit0.ready-no-live=it has a USB stick" >"$dir/status"
 	has_vm() { # HOST
 		cat >"$dir/answer" <<-END
 			<pacemaker-result><summary><current_dc present="true" with_quorum="true"/><cluster_options stonith-enabled="true"/></summary>

@@ -4,7 +4,7 @@
 
 # for_each_site FILE COMMAND: for each release that has stored that file. This host gets its files, which are also in $site.
 for_each_site() {
-	local archive site name=$VT_TEST VT_TEST=$VT_TEST
+	local archive site name=$VT_TEST
 	private_system || { skip "no overlay file system"; return; }
 	for archive in tests/stored/*/site.tar.xz; do
 		site=$work/$(basename "${archive%/*}") VT_TEST="$name of ${site##*/}"
@@ -22,10 +22,12 @@ stored_configuration_is_current() {
 	expect 0 'fence_lab port=host2' "$config" generate pcs
 	check "it has no error" with_line '^0 errors' "$config" check --no-host --cib "$site/cib.xml"
 	export CIB_file=$site/cib.xml
-	check "applying it neither stops nor moves the VM" lacks '(Stop|Restart|Recover|Move|Migrate|Demote) +vm1' "$config" apply
+	check "applying it neither stops nor moves the VM" lacks '(Stop|Restart|Recover|Move|Migrate|Demote) +vm1' "$config" apply --live
 	expect 0 "Nothing to change" "$config" apply
 }
 test_stored_configuration() { for_each_site cib.xml stored_configuration_is_current; }
+
+has_other_inode() { [ "$(stat -c %i "$1")" != "$2" ]; } # FILE INODE
 
 # vmtwin-watch writes all that it has read into a new file.
 stored_history_is_kept() {
@@ -34,7 +36,7 @@ stored_history_is_kept() {
 	"$build/vmtwin-watch" 2>"$work/log" &
 	watch=$!
 	holders+=("$watch")
-	check "the history is written anew" wait_for 30 eval '[ "$(stat -c %i $events)" != "$inode" ]'
+	check "the history is written anew" wait_for 30 has_other_inode $events "$inode"
 	kill "$watch" && wait "$watch"
 	check "it has the move" json_says 'any(.events[]; .cause == "move" and .text == "vm1 was moved from host1 to host2.")' <$events
 	check "it has all of each event" json_says --slurpfile old "$site$events" '.events | contains($old[0].events)' <$events

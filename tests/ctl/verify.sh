@@ -4,7 +4,7 @@
 
 # compared KEY=VALUE...: how a comparison ends, with what it says else
 compared() {
-	printf '%s\n' "$@" rc=0 state=done host=h1 peer=h2 repair=0 bytes=8000000000 done=8000000000 names=12 found=0 listed=0 next=0 \
+	printf '%s\n' "$@" rc=0 state=done host=h1 peer=h2 repair=1 bytes=8000000000 done=8000000000 names=12 found=0 listed=0 next=0 \
 		>"$replay_dir/verify-look.1000000000"
 }
 
@@ -15,8 +15,6 @@ next_steps() {
 		printf '%s\n' rc=0 host=h1 peer=h2 next=1 f0.file=disk.raw "$@" >"$replay_dir/verify-look.0"
 	}
 	advice() { "$vmtwin" verify vm1 | grep -o 'vmtwin [a-z-]*\|Move the VM to h2' | xargs; }
-	one_found f0.kind=content f0.from=0 f0.to=1 f0.repaired=0
-	same "content differs" "vmtwin verify" "$(advice)"
 	one_found f0.kind=content f0.from=0 f0.to=1 f0.repaired=1
 	check "everything was repaired" lacks 'vmtwin [a-z-]*|Move the VM to h2' with_line disk.raw "$vmtwin" verify vm1
 	one_found f0.kind=attributes f0.differs=mode f0.repaired=0
@@ -35,10 +33,6 @@ test_verify() {
 	expect 64 "exclude each other" "${verify[@]}" --repair --list
 	expect 1 "run this as root" setpriv --reuid 65534 --clear-groups "${verify[@]}"
 	replay_start || return
-	printf 'rc=-38\ntext=this request is not known\n' >"$replay_dir/verify"
-	expect 1 "started by an older release and cannot compare" "${verify[@]}"
-	printf 'rc=-93\ntext=unit vm1: h2 runs an older release of vmtwin\n' >"$replay_dir/verify"
-	expect 1 "h2 runs an older release of vmtwin; nothing was changed" "${verify[@]}"
 	printf 'rc=-66\ntext=unit vm1: h1 does not have the VM\n' >"$replay_dir/verify"
 	expect 5 "h1 does not have the VM" "${verify[@]}"
 	printf 'rc=-2\ntext=unit vm1 is not started on this host\n' >"$replay_dir/verify"
@@ -48,7 +42,7 @@ test_verify() {
 	expect 0 "unit vm1: both copies are the same on h1 and h2 (8.0 GB, 12 names)" "${verify[@]}"
 	compared state=ended 'why=the connection to h2 ended' done=1000000
 	expect 1 "not all was compared: the connection to h2 ended" "${verify[@]}"
-	compared found=4 listed=3 repair=1 kept-in=/store/replaced/20260131-030000
+	compared found=4 listed=3 kept-in=/store/replaced/20260131-030000
 	printf '%s\n' rc=0 host=h1 peer=h2 next=3 f0.kind=content f0.file=disk.raw f0.from=4096 f0.to=4097 f0.repaired=1 f0.kept=1 \
 		f1.kind=missing 'f1.file=say "no"' f1.repaired=0 f2.kind=unreadable f2.file=b f2.from=0 f2.to=65536 f2.repaired=0 \
 		'f2.error=Input/output error' >"$replay_dir/verify-look.0"
@@ -59,7 +53,6 @@ test_verify() {
 	expect 2 "and 1 more, which were not repaired" "${verify[@]}" --repair
 	expect 2 "h2 received the bytes of h1, because the VM reads those" "${verify[@]}" --repair
 	expect 2 "vmtwin verify vm1 --delete 20260131-030000" "${verify[@]}" --repair
-	same "what is asked for" 1 "$(grep -c 'cmd=verify .*repair=0' "$replay_dir/log" | sed 's/^[1-9][0-9]*/1/')"
 	if command -v jq >/dev/null; then
 		same "json" 'vm1 true 4 3 disk.raw 4096 true say "no" null' "$("${verify[@]}" --json | jq -r '[.unit, .complete, .found,
 			(.differences | length), .differences[0].file, .differences[0].from, .differences[0].repaired, .differences[1].file,

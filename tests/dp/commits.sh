@@ -39,19 +39,13 @@ time_writes() { # COUNT PERCENT
 on_slow_disks() {
 	local before
 	health_line "sync 10" | tee "$(host a)/health" >"$(host b)/health"
-	[ "${PROGRAMS[a]}" != "$BUILD" ] || before=$(($(figure b disk_requests) - $(figure a disk_requests)))
-	say "${PROGRAMS[a]}: ms with a flush after 100, 95, 50 and 0 % of the writes:" \
+	before=$(($(figure b disk_requests) - $(figure a disk_requests)))
+	say "ms with a flush after 100, 95, 50 and 0 % of the writes:" \
 		"$(time_writes 250 100) $(time_writes 150 95) $(time_writes 150 50) $(time_writes 8000 0)"
-	[ -z "${before:-}" ] || [ $(($(figure b disk_requests) - $(figure a disk_requests) - before)) -lt 30 ] || fail "many flushes were in vain"
+	[ $(($(figure b disk_requests) - $(figure a disk_requests) - before)) -lt 30 ] || fail "many flushes were in vain"
 }
-# Each flush of the disks takes 10 ms. RELEASED: programs without early flushes.
-early_flush_costs_little() {
-	local programs
-	for programs in "$RELEASED" "$BUILD" "$BUILD" "$RELEASED"; do
-		local -A PROGRAMS=([a]=$programs [b]=$programs)
-		on_sick_disks without_reflinks on_slow_disks
-	done
-}
+# Each flush of the disks takes 10 ms.
+early_flush_costs_little() { on_sick_disks without_reflinks on_slow_disks; }
 
 # ---- beside a neighbour ----
 

@@ -52,17 +52,6 @@ test_preallocation_leaves_space() {
 	[ "$most" -ge 18000 ] || fail "no file was preallocated: $(du -k "$SB"/falloc*)"
 }
 
-# An older release allocates until its disk is full: it is not asked.
-test_older_release_does_not_preallocate() {
-	stores 200 200
-	fallocate -l 40M "$SA/falloc"
-	export DP_OLDER=1
-	pair_start && pair_up && compare_content
-	local rc=$?
-	unset DP_OLDER
-	[ $rc = 0 ] || return
-	[ "$(kib "$SB/falloc")" -lt 1000 ] || fail "the target got $(kib "$SB/falloc") KiB"
-}
 compare_content() { must drain a && must flush a && must flush b && same_files "$SA" "$SB"; }
 
 # Progress counts what takes time: data. A hole of a terabyte is done at once. The total is the space that the files take, and so

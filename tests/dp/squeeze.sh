@@ -50,7 +50,7 @@ stays_equal() {
 	! grep -E 'data link to .* is lost' "$WORK/err" || fail "the link broke" || return
 	sent=$(($(link_bytes) - sent))
 	say "sent $(ratio "$sent" $(($(written_bytes b) - written))) times what was written"
-	[ -n "${RELEASED:-}" ] || [ "$sent" -lt $(($(written_bytes b) - written)) ] || fail "nothing was compressed" || return
+	[ "$sent" -lt $(($(written_bytes b) - written)) ] || fail "nothing was compressed" || return
 	same_data
 }
 test_equal_with_compression_on_and_off() { stays_equal; workers_end; }

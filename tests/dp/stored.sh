@@ -24,7 +24,7 @@ stored_hosts() { # FOLDER
 
 # for_each_release FIRST-RELEASE STATE COMMAND: the command finds its release in $release, and the state's folder in $stored.
 for_each_release() {
-	local archive release stored VT_TEST=$VT_TEST name=$VT_TEST
+	local archive release stored name=$VT_TEST
 	for archive in tests/stored/*/stores.tar.xz; do
 		release=$(basename "${archive%/*}") stored=$DRIVES/$release/$2 VT_TEST="$name of $release"
 		is_since "$1" "$release" || continue

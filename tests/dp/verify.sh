@@ -12,7 +12,7 @@ flip_byte() { # FILE OFFSET
 
 test_verify_equal() {
 	seed_store "$SA"
-	pair_start && pair_up && must verify a compare - || return
+	pair_start && pair_up && must verify a compare "$WORK/replaced/1" || return
 	[ -z "$(found)" ] || fail "equal copies differ: $(found)" || return
 	grep -q '^verified a \([0-9]*\) of \1 bytes, 10 names, 0 found' "$WORK/out" || fail "not all was looked at: $(grep ^verified "$WORK/out")"
 }
@@ -41,7 +41,7 @@ test_verify_names_and_attributes() {
 	chmod 600 "$SB/dense" && chown 3:4 "$SB/dir" && setfattr -n trusted.a -v 9 "$SB/hard" && truncate -s 8M "$SB/sparse" || return
 	rm "$SB/soft" && rmdir "$SB/empty" && rm -r "$SB/dir/sub" && echo x >"$SB/dir/more" && mkdir "$SB/extra" && echo x >"$SB/extra/y" || return
 	touch "$SB/new" && mv "$SB/new" "$SB/fifo" || return # another file under a name that is right
-	must verify a compare - || return
+	must verify a compare "$WORK/replaced/1" || return
 	[ "$(found | grep -v '^found content')" = "found attributes 0 0 left 0 dense
 found attributes 0 0 left 0 dir
 found attributes 0 0 left 0 dir/odd
@@ -53,8 +53,8 @@ found extra 0 0 left 0 extra
 found missing 0 0 left 0 dir/sub
 found missing 0 0 left 0 empty
 found missing 0 0 left 0 soft" ] || fail "found: $(found)" || return
-	# dp-pair's target keeps nothing, like one of the first release.
-	! grep -q broken "$WORK/out" || fail "a resync would delete what is not kept"
+	grep -q 'broken: .* a resynchronisation is to repair it' "$WORK/out" || fail "no resync is asked for" || return
+	grep -rqx x "$WORK/replaced" || fail "what the resync would delete is not kept"
 }
 
 # Changes of every kind, until $WORK/enough is there.
@@ -102,7 +102,7 @@ test_verify_under_load() {
 	SYNC_S=900 && pair_start && pair_up || return
 	"${LOAD:-load_begins}"
 	for ((i = 0; i < ${RUNS:-5}; i++)); do
-		ANSWER_S=900 cmd verify a compare - || break
+		ANSWER_S=900 cmd verify a compare "$WORK/replaced/1" || break
 	done
 	began=$((SECONDS - began))
 	flip_byte "$SB/image" 700001
@@ -124,11 +124,11 @@ test_verify_survives_link_drops() {
 	for ((i = 0; i < 4; i++)); do
 		must link drop && must wait up 10 || return
 	done
-	cmd verify a compare - && fail "a second one begins beside it"
+	cmd verify a compare "$WORK/replaced/1" && fail "a second one begins beside it"
 	wait $mix_pid || fail "the mix failed: $(tail -n 2 "$WORK/mix")" || return
 	grep -q broken "$WORK/out" && { fail "the stream broke" || return; }
 	must verify a wait - || return
 	[ -z "$(found)" ] || fail "found: $(found)" || return
-	must end && cmd verify a compare - && { fail "it begins without a copy there" || return; }
+	must end && cmd verify a compare "$WORK/replaced/1" && { fail "it begins without a copy there" || return; }
 	grep -q 'has no complete copy' "$WORK/out" || fail "the reason is missing"
 }

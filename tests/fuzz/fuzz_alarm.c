@@ -40,7 +40,7 @@ static void as_message(const char *text, size_t size)
 	for (unsigned i = 0; i < history.count; i++)
 		alarm_event_put(&history.event[i], vt_json_element(events));
 	alarm_events_take(&again, events);
-	require(alarm_digest(&again, ALARM_EDITION) == alarm_digest(&history, ALARM_EDITION));
+	require(alarm_digest(&again, false) == alarm_digest(&history, false));
 	if (alarm_message_select_next(&due, &history, 1,
 				      (struct alarm_moment){.now = 1800000000})) {
 		struct json_object *told =

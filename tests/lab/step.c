@@ -43,12 +43,11 @@ __attribute__((constructor)) static void begin(void)
 
 static bool only_looks(const char *step)
 {
-	static const char *const words[] = {"crm_mon ",	  " --query ",	   " status ",
-					    " list ",	  " uri ",	   " --dry-run ",
-					    " --wait ",	  " file ",	   " lacks ",
-					    " copy ",	  " has-files ",   " try-",
-					    " can-move ", "crm_simulate ", "crm_verify ",
-					    "crm_diff ",  " room ",	   " measure "};
+	static const char *const words[] = {"crm_mon ",	     " --query ",   " status ",	   " list ",
+					    " uri ",	     " --dry-run ", " --wait ",	   " file ",
+					    " lacks ",	     " copy ",	    " has-files ", " try-",
+					    "crm_simulate ", "crm_verify ", "crm_diff ",   " room ",
+					    " measure "};
 	for (size_t i = 0; i < sizeof words / sizeof words[0]; i++)
 		if (strstr(step, words[i]))
 			return true;

@@ -2,16 +2,13 @@
 # shellcheck shell=bash disable=SC2016,SC2154 # sourced by run after lib/test.sh
 # Guest: calm
 # Afterwards: any state
-# What the engines of one Debian have saved, those of the other one list, drill, restore and continue. The first point of each repository
-# is made by the last release that marked borg's archives by a rename. VT_PARTS: some of borg and restic.
+# What the engines of one Debian have saved, those of the other one list, drill, restore and continue.
+# VT_PARTS: some of borg and restic.
 
 # shellcheck source=SCRIPTDIR/lib/restore.sh
 . "$test_home/lib/restore.sh"
-# shellcheck source=SCRIPTDIR/lib/release.sh
-. "$test_home/lib/release.sh"
 # shellcheck source=SCRIPTDIR/lib/outcomes.sh
 . "$test_home/lib/outcomes.sh"
-readonly release=2dccc576
 
 # As new machines would, the hosts have no cache.
 change_to() { # RELEASE
@@ -19,7 +16,6 @@ change_to() { # RELEASE
 	use_engines_of "$1"
 	on_both rm -rf /var/cache/vmtwin /root/.config/borg /root/.cache
 }
-older() { on "$(second)" /run/world/vmtwin-older "$@" </dev/null; }
 comes_back() { # WHICH POINT
 	local reads point=$2
 	check "$what: $1 is listed" grep -x "$point" <(points)
@@ -31,38 +27,22 @@ comes_back() { # WHICH POINT
 	on "$(vm_host)" rm -r "$vm_dir/unused"
 	need "$what: green" becomes_green
 }
-repair_tags() {
-	check "$what: a backup warns of the old tag" says 0 'would DELETE them' job host1 backup vm1
-	check "$what: only the older release's point has it" diff <(echo "$oldest") \
-		<(by_hand host1 "$(guide "Old tags" 'borg upgrade --check-archives')" 2>&1 | awk '/TAM missing/ { print $4 }')
-	check "$what: the guide repairs it" by_hand host1 "$(guide "Old tags" | grep -v -- --check-archives | sed "s/POINT/$oldest/")"
-	check "$what: borg has no objection now" by_hand host1 "borg check && borg extract --dry-run ::$oldest"
-}
 
-need_release $release
-cp "$build/tree-$release/usr/sbin/vmtwin" "$world/vmtwin-older"
 need "its guest has an agent" gets_agent_and_screen
 for engine in ${VT_PARTS:-borg $(short_or_long "" restic)}; do
 	change_to bookworm
 	repository=$nas/vms
 	need "$what: a repository" make_repository "$engine"
-	cp "$console" "$world/before.log"
-	need "$what: the older release saves" older backup vm1
-	oldest=$(points)
-	mv "$world/before.log" "$world/$oldest.log"
-	comes_back "its point" "$oldest"
 	back_up
+	comes_back "its point" "$point"
 
 	change_to trixie
-	comes_back "the older release's point" "$oldest"
 	comes_back "bookworm's point" "$point"
 	back_up
-	[ "$engine" != borg ] || repair_tags
 
 	change_to bookworm
 	comes_back "trixie's point" "$point"
 	back_up
-	check "$what: the older release lists all points" are_equal "$(points)" "$(older backup --list --json | jq -r '.points[].name')"
 	check "$what: the repository is whole" says 0 'is sound' job host1 backup --check
 	backups_end
 

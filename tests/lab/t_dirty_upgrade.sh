@@ -14,10 +14,10 @@ gets() { # HOST TREE [OPTION]
 	job "$(other "$1")" standby "$1" "${@:3}" && replace_programs "$1" "$2" && job "$(other "$1")" unstandby "$1"
 }
 
-need_release 7dfe3195
+need_previous_release
 need "a disk as virt-install makes it" gets_lazy_disk
 for host in host2 host1; do
-	need "$host gets the older release" eval 'gets "$host" "$build/tree-7dfe3195" --live && becomes_green'
+	need "$host gets the previous release" eval 'gets "$host" "$previous" --live && becomes_green'
 done
 host=$(vm_host) reads=$(founds)
 need "old data" put 1

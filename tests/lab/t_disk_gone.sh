@@ -55,7 +55,7 @@ try() { # FAULT WHAT PATTERN
 }
 
 # Otherwise the mirror's agent stops the VM itself, before it takes the disk away.
-need "the VM may not migrate" configure_as_released
+need "the VM may not migrate" configure_without_live_moves
 for fault in worker_is_dead worker_and_vmtwind_are_dead worker_is_restarted worker_hangs worker_and_vmtwind_hang unit_is_demoted; do
 	try $fault "its guest is ended at once" 'by force.*its disk no longer works'
 done

@@ -129,7 +129,7 @@ on "$second" umount /dev/fuse
 check "protect --dry-run" says 0 "after it has been shut down" job "$second" protect vm1 --dry-run
 if [ "$VT_SOAK" = yes ]; then
 	need "$second takes no errands" deafen "$second"
-	check "protect: an older release" refuses "older release" "$first" protect vm1
+	check "protect: no answer" refuses "does not answer" "$first" protect vm1
 	on "$second" mv $helper.away $helper
 fi
 # Killed when the other host has its part, which is before the VM is touched.

@@ -47,7 +47,7 @@ from=$to to=$(other "$to") reads=$(founds) halts=$(grep -ac ^HALT "$console") sh
 need "a slow network" set_speed "$from" 1
 check "explain expects minutes" foretells "$from" '^its time: about [4-8] min, for [0-9]+ MiB of memory at 1.0 MiB/s'
 check "... which fit" lacks '^too long' on "$from" vmtwin explain vm1
-need "the limits of an older release, and less" on "$from" bash -c \
+need "short limits" on "$from" bash -c \
 	'pcs resource update vm1 op migrate_to timeout=400s && pcs property set shutdown-escalation=120s'
 check "explain says that Pacemaker has too little time" foretells "$from" '^too long for a move by Pacemaker: after 3 min'
 check "... and so has a reboot" explains "$to" '^too long for a reboot of its host: .* after 90 s'

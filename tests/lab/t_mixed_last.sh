@@ -3,9 +3,90 @@
 # Afterwards: any state
 # Guest: sector
 # Lab: --token 3000
-# One host has release 0.4.0: the pair mirrors, moves live and runs every job.
+# One host has the previous release: the pair mirrors, moves live, takes over and runs every job. The VM is on host1 and the commands are
+# typed on host2, so they cross to the other release, and their errands cross back. Then the hosts exchange their releases.
 
-# shellcheck source=SCRIPTDIR/lib/mixed.sh
-. "$test_home/lib/mixed.sh"
+# shellcheck source=SCRIPTDIR/lib/live.sh
+. "$test_home/lib/live.sh"
+# shellcheck source=SCRIPTDIR/lib/release.sh
+. "$test_home/lib/release.sh"
 
-works_beside 873caa7f
+job() { on "$1" timeout 300 vmtwin "${@:2}" </dev/null; } # HOST WORD...
+both_have() { on host1 grep -q "$@" && on host2 grep -q "$@"; } # PATTERN FILE
+hosts_in_log() { job host2 log vm1 -n 500 --json | jq -r '[.lines[].host] | unique | join(" ")'; }
+
+# gets HOST TREE: as in an upgrade, typed on the other host.
+gets() {
+	local typed
+	typed=$(other "$1")
+	need "standby of $1" keeps_running "$typed" job "$typed" standby "$1" --live
+	need "$1 gets ${2##*/}" replace_programs "$1" "$2"
+	need "... durably" on "$1" sync -f /usr/libexec/vmtwin
+	need "unstandby of $1" job "$typed" unstandby "$1"
+	need "PRIM and SECOND green" becomes_green
+}
+
+# What remains on host2 is deleted as the command says.
+unprotect() {
+	local said
+	said=$(job host2 unprotect vm1 2>&1) || { echo "$said"; return 1; }
+	on host2 bash -c "$(grep '^    rm ' <<<"$said")" && { quiet_on host2 virsh -q undefine vm1 || :; }
+}
+
+starts_by() { # COMMAND...
+	local reads
+	reads=$(founds)
+	"$@" && read_back $((reads + 1)) && goes_on 10 && nothing_lost
+}
+
+all_jobs() { # WHAT NUMBER DISK
+	check "$1: set" job host2 set vm1 "restarts=$2"
+	check "$1: ... in both files" both_have "^restarts = $2$" /etc/vmtwin/units/vm1.conf
+	check "$1: add-disk" job host2 add-disk vm1 "$2G"
+	check "$1: ... in both copies" wait_for 30 both_have "vm1-$3.qcow2" "$store/data/vm1.xml"
+	check "$1: log" says 0 '^host1 host2$' hosts_in_log
+	check "$1: on" says 0 '^state: PRIM' job host2 on host1 explain vm1
+	check "$1: both copies are the same" job host2 on host1 verify vm1
+	need "$1: a live move" keeps_running host2 job host2 move vm1 --live
+	need "$1: ... green" becomes_green
+	need "$1: ... and back" keeps_running host1 job host2 move vm1 --live
+	need "$1: ... green" becomes_green
+	check "$1: stop" job host2 stop vm1
+	check "$1: ... it is off" domain_is_off
+	need "$1: start" starts_by job host2 start vm1
+	need "$1: unprotect" unprotect
+	need "$1: protect" starts_by job host2 protect vm1
+	need "$1: ... green" becomes_green
+}
+
+# One release makes the snapshot, and the other one uses it.
+snapshot_crosses() { # WHAT SIZE
+	check "$1: a disk grows" job host2 grow-disk vm1 vda "$2"
+	check "$1: a snapshot" job host2 snapshot vm1
+	need "$1: ... it moves live" keeps_running host2 job host2 move vm1 --live
+	need "$1: ... green" becomes_green
+	need "$1: ... the other release starts it from the overlays" starts_by job host2 restart vm1
+	check "$1: ... and deletes the snapshot" job host2 snapshot vm1 --delete
+	need "$1: ... green" becomes_green
+}
+
+takes_over() { # HOST, which loses its power
+	need "$(other "$1") takes over" starts_by lab power-cut "$lab_name" "$1"
+	need "... and $1 catches up" becomes_green 300
+}
+
+need_previous_release
+gets host2 "$previous"
+all_jobs "typed on the previous release" 4 vdb
+snapshot_crosses "made by this release" 1G
+takes_over host2
+takes_over host1
+need "the VM returns to host1" keeps_running host1 job host2 move vm1 --live
+need "... green" becomes_green
+gets host1 "$previous"
+gets host2 "$build/tree"
+all_jobs "typed on this release" 5 vdc
+snapshot_crosses "made by the previous release" 2G
+gets host1 "$build/tree"
+check "no number was acknowledged twice" no_number_twice
+check "$(verdict)" nothing_lost

@@ -2,13 +2,10 @@
 # shellcheck shell=bash disable=SC2016,SC2154 # sourced by run after lib/test.sh
 # Guest: calm
 # Afterwards: any state
-# Both hosts show the last backup and drill, whichever has made them and whichever dies. Their alarms are sent once, also beside release 0.2.0.
+# Both hosts show the last backup and drill, whichever has made them and whichever dies. Their alarms are sent once.
 
 # shellcheck source=SCRIPTDIR/lib/outcomes.sh
 . "$test_home/lib/outcomes.sh"
-# shellcheck source=SCRIPTDIR/lib/release.sh
-. "$test_home/lib/release.sh"
-readonly release=fc7ca90f
 
 picture_on() { on "$1" vmtwin drill-picture vm1 </dev/null | base64; } # HOST
 known() { quiet_on "$1" vmtwin status vm1 --json | json_says -c ".units[0].backups | $2"; } # HOST JQ
@@ -57,19 +54,8 @@ a_drill_fails() {
 	check "one all-clear" sent_once 'all clear on host1/host2: [^;]*drill failed'
 }
 
-# The host that has run longer judges and sends.
-beside_an_older_release() {
-	need_release $release
-	need "host1 gets the older vmtwin-watch" eval 'tar -c -C "$build/tree-$release" usr/libexec/vmtwin/vmtwin-{watch,alert} | on host1 tar -x -C / && watch_restarts host1'
-	outlast 2000
-	need "host2's starts later" watch_restarts host2
-	check "host1 has read its history" wait_for 60 on host1 jq -e 'all(.events[]; .cause != "backup")' /var/lib/vmtwin/events.json
-	check "... and does not call it damaged" denies on host1 test -e /var/lib/vmtwin/events.json.unread
-	a_backup_is_missing
-}
-
 need "alerts" alerts_begin
 need "vmtwin-watch" watch_begins
 need "a repository" backups_begin
 need "the guest gets an agent and a screen" gets_agent_and_screen
-for part in ${VT_PARTS:-they_outlast_their_host a_backup_is_missing a_drill_fails beside_an_older_release}; do "$part"; done
+for part in ${VT_PARTS:-they_outlast_their_host a_backup_is_missing a_drill_fails}; do "$part"; done

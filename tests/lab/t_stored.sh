@@ -11,7 +11,6 @@ site=$world/site
 
 # As new machines would, the hosts have no cache.
 gets_repository() { # RELEASE ENGINE
-	repository=$nas/$2
 	rm -rf "$site" "$world/nas/$2" && mkdir "$site" && tar -x -C "$site" -f "$repo/tests/stored/$1/site.tar.xz" &&
 		cp -a "$site/nas/$2" "$world/nas/" && configure "$(<"$site/backup.conf.$2")" && forget_records &&
 		on_both install -m 600 /run/world/site/etc/vmtwin/backup.password /etc/vmtwin/ &&
@@ -23,8 +22,9 @@ boots_by() { # WORD...
 	job host1 "$@" && read_back $((reads + 1)) && becomes_green
 }
 comes_back() { # RELEASE ENGINE
+	repository=$nas/$2
 	need "$2 of $1: its repository" gets_repository "$1" "$2"
-	need "$2 of $1: it is restored" boots_by restore vm1 --yes
+	need "$2 of $1: it is restored" boots_by restore vm1 "$(points)" --yes
 	check "$2 of $1: the guest has all that it had flushed" follows "$site/vm1.log"
 	on "$(vm_host)" rm -r "$vm_dir/unused"
 }

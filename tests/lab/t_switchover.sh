@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2016,SC2154 # sourced by run after lib/test.sh
 # Hand-over while both hosts are up: by moving the promoted role (no resync: both stay in step) and by standby.
-# The unit is configured as older releases did it, so the VM is shut down and started; at the end it is converted.
+# The unit is configured without live moves, so the VM is shut down and started; at the end it is converted.
 
 # shellcheck source=SCRIPTDIR/lib/live.sh
 . "$test_home/lib/live.sh"
@@ -18,7 +18,7 @@ in_order() {
 	[ "$said" = "SHUTDOWN HALT BOOT" ] || { echo "the guest said: $said"; return 1; }
 }
 
-need "it is configured as by an older release" configure_as_released
+need "it is configured without live moves" configure_without_live_moves
 check "apply leaves that alone" says 0 "Nothing to change" on host1 timeout 120 vmtwin-config apply vm1
 from=$(vm_host)
 to=$(other "$from")

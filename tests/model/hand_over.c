@@ -69,6 +69,4 @@ void m_check_hand_over(struct m_world *w, unsigned h, const struct m_before *b,
 	if (s->move.id && s->move.id == peer->move.id && s->move.from_here &&
 	    core_summarize(s, M_NOW).score <= core_summarize(peer, M_NOW).score)
 		m_violate(w, "the scores change sides before the move is over");
-	if (m_older_peer && (says(out, CORE_MSG_MOVE) || says(out, CORE_MSG_WANT)))
-		m_violate(w, "a message of a move goes to a release that does not know it");
 }

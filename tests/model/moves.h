@@ -81,7 +81,6 @@ struct m_scope {
 	enum vt_mode mode; /* of the pair */
 	bool pauses;	   /* at the end of its lease a guest is paused, not ended */
 	bool guarded;	   /* a guest outlives its worker, and has a guard */
-	bool older_peer;   /* each host takes the other for a release without live moves */
 	bool lies;	   /* named exceptions are allowed (S6) */
 	bool large;	   /* with --brief, nothing is late in it */
 	struct m_budget check, soak;

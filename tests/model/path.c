@@ -385,8 +385,6 @@ static void decide(struct m_world *w, unsigned h, const struct m_item *item)
 		e.u.msg.msg = item->msg;
 	} else {
 		e.type = item->what == M_UP ? CORE_EVENT_LINK_UP : CORE_EVENT_LINK_DOWN;
-		e.u.peer_promises = e.u.peer_modes = item->what == M_UP;
-		e.u.peer_hands_over = item->what == M_UP && !m_older_peer;
 	}
 	m_step(w, h, &e);
 }

@@ -240,18 +240,6 @@ const struct m_scope m_scopes[] = {
 	.soak = {.faults = 2, .writes = 2, .promotes = 1, .holds = 1, .moves = 2},
     },
     {
-	.name = "move_older",
-	.text = "a live move is asked for, and the other host has an older release",
-	.start = m_at_pair,
-	.faults = M_BIT(VM_KILL) | M_BIT(CUT_LINK),
-	.lease_parts = 1,
-	.ordered = true,
-	.any_promote = true,
-	.older_peer = true,
-	.check = {.faults = 1, .writes = 1, .promotes = 1, .moves = 1},
-	.soak = {.faults = 2, .writes = 1, .promotes = 1, .holds = 1, .moves = 2},
-    },
-    {
 	.name = "async",
 	.text = "a pair in mode async: the guest is told of a write before the other host has it",
 	.start = m_at_pair,

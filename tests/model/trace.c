@@ -274,7 +274,6 @@ void m_begin(const struct m_scope *scope, struct m_world *w)
 	m_mode = scope->mode;
 	m_vm_pauses = scope->pauses;
 	m_vm_guarded = scope->guarded;
-	m_older_peer = scope->older_peer;
 	m_vm_moves = scope->check.moves > 0;
 	m_world_init(w);
 	if (!scope->start(w) || w->broken || w->beyond) {

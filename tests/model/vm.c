@@ -7,7 +7,7 @@
 
 #include "tests/model/world.h"
 
-bool m_vm_moves, m_older_peer, m_vm_pauses;
+bool m_vm_moves, m_vm_pauses;
 
 static bool is_paused(const struct m_shell *me)
 {

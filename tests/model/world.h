@@ -287,7 +287,7 @@ void m_copy_all(struct m_world *w, unsigned source);
 void m_check_fold(struct m_world *w, unsigned h);
 
 /* ---- vm.c */
-extern bool m_vm_moves, m_older_peer, m_vm_pauses; /* in this scope */
+extern bool m_vm_moves, m_vm_pauses; /* in this scope */
 struct core_use m_vm_use(const struct m_host *me);
 void m_vm_writes(struct m_world *w, unsigned h);
 void m_vm_begin_move(struct m_world *w, unsigned h);

@@ -250,11 +250,7 @@ static void came_up(struct world *w, unsigned h, const struct link_item *up)
 	}
 	me->conn = up->conn;
 	me->link_silent_ms = 0;
-	world_event(w, h,
-		    &(struct core_event){.type = CORE_EVENT_LINK_UP,
-					 .u = {.peer_promises = true,
-					       .peer_modes = true,
-					       .peer_hands_over = true}});
+	world_event_type(w, h, CORE_EVENT_LINK_UP);
 }
 
 /* ---- delivery ------------------------------------------------------------------------------- */

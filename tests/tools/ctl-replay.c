@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * ctl-replay DIR [old]: answers each control request with the lines "key=value" of DIR/CMD, or of
+ * ctl-replay DIR: answers each control request with the lines "key=value" of DIR/CMD, or of
  * DIR/CMD.N if the request asks for page N (key `from`); a vertical tab in a value becomes a line
- * end. Requests are appended to DIR/log, one a line. For tests of the command's output. "old": only
- * at the socket of older releases. Says "ready" when it listens; ends at SIGTERM.
+ * end. Requests are appended to DIR/log, one a line. For tests of the command's output. Says
+ * "ready" when it listens; ends at SIGTERM.
  */
 #include <errno.h>
 #include <limits.h>
@@ -75,12 +75,12 @@ int main(int argc, char **argv)
 	struct vt_ipcs *ipcs;
 	struct vt_fail fail = {0};
 	qb_loop_signal_handle handle;
-	if (argc != 2 && argc != 3) {
-		fprintf(stderr, "usage: ctl-replay DIR [old]\n");
+	if (argc != 2) {
+		fprintf(stderr, "usage: ctl-replay DIR\n");
 		return 64;
 	}
 	qb_loop_t *loop = qb_loop_create();
-	if (vt_ipcs_open(&ipcs, argc == 3 ? NULL : VT_RUN_DIR, &ops, argv[1], &fail) < 0) {
+	if (vt_ipcs_open(&ipcs, VT_RUN_DIR, &ops, argv[1], &fail) < 0) {
 		fprintf(stderr, "ctl-replay: %s\n", fail.text);
 		return 1;
 	}

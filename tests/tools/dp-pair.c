@@ -153,6 +153,13 @@ static void on_lacks(void *ctx)
 	event(ctx, "lacks");
 }
 
+/* There is no metadata that would have to record it. */
+static bool on_flawed(void *ctx, bool flawed)
+{
+	(void)ctx, (void)flawed;
+	return true;
+}
+
 static void on_carried(void *ctx)
 {
 	event(ctx, "carried");
@@ -591,6 +598,7 @@ static void open_node(struct pair *p, int i, char **dirs, uint16_t port, char **
 				 .stream_broken = on_broken,
 				 .disk_failed = on_disk,
 				 .mount_gone = on_gone,
+				 .flawed = on_flawed,
 				 .carried = on_carried};
 	struct link_config lc = {.unit = "dp-pair",
 				 .port = (uint16_t)(port + i),
@@ -599,8 +607,7 @@ static void open_node(struct pair *p, int i, char **dirs, uint16_t port, char **
 				 .self_addr = {"127.0.0.1"},
 				 .peer_addr = {"127.0.0.1"},
 				 .connector = i == 0,
-				 .timeout_ms = 5000,
-				 .compares = !getenv("DP_OLDER")}; /* as an older release */
+				 .timeout_ms = 5000};
 	struct link_events le = {.ctx = n,
 				 .up = on_up,
 				 .down = on_down,

@@ -28,7 +28,7 @@ struct config_wanted {
 	bool unit[VT_UNITS_MAX];
 	/* The units that the cluster already has. */
 	bool there[VT_UNITS_MAX];
-	/* The units whose VM moves only by shutdown and start, as older releases configure it. */
+	/* The units whose VM moves only by shutdown and start. */
 	bool restarts[VT_UNITS_MAX];
 	/* Set migration-limit, because the cluster has no value of its own. */
 	bool one_move;

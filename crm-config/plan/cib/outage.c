@@ -36,8 +36,7 @@ const char *config_pause_obstacle(const struct config_cib *cib, const struct vt_
 		if (config_freezes(cib) && !r->mirror && r->keeps_one && strcmp(r->unit, unit) == 0)
 			return NULL;
 	return "the cluster is not configured for a pause. `vmtwin setup` does that, if the site "
-	       "has a quorum device or witness, both hosts are upgraded, and you have not set "
-	       "multiple-active";
+	       "has a quorum device or witness, and you have not set multiple-active";
 }
 
 /*

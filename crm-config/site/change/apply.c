@@ -27,10 +27,6 @@
 #include "crm-config/plan/cib/owned.h"
 #include "crm-config/plan/cib/read.h"
 #include "crm-config/plan/cib/selection.h"
-#include "cluster/errand/ask.h"
-
-#define ERRAND_MS 5000
-#define OLDER "vmtwind on %s is of an older release, or does not run"
 
 struct apply {
 	struct config_apply *job;
@@ -130,69 +126,18 @@ static int follow(struct apply *a, struct vt_fail *fail)
 	return config_colocate_with_copies(a->after, copies, fail);
 }
 
-/* Returns true if host is a member of the cluster now. */
-static bool is_online(const struct apply *a, const char *host)
-{
-	const xmlNode *status = vt_xml_child(xmlDocGetRootElement(a->before), "status");
-	for (const xmlNode *n = status ? status->children : NULL; n; n = n->next)
-		if (vt_xml_is(n, "node_state") && strcmp(vt_xml_attr(n, "uname"), host) == 0)
-			return strcmp(vt_xml_attr(n, "join"), "member") == 0;
-	return false;
-}
-
-static bool knows(const char *host, const char *what)
-{
-	struct vt_fail fail = {0};
-	char *output;
-	const struct errand errand = {host, what, "", .timeout_ms = ERRAND_MS};
-	int code = errand_ask(&errand, &output, &fail);
-	free(output);
-	return code == 0;
-}
-
-/*
- * Returns a host whose release cannot move VMs live, or NULL if none is known. Pacemaker would ban
- * the VM from a host whose agent lacks migrate_from.
- */
-static const char *find_older_host(const struct apply *a)
-{
-	const char *host[] = {a->m.site.host[0], a->m.site.host[1]};
-	if (!is_online(a, host[0]) || !is_online(a, host[1]))
-		return NULL;
-	bool first = knows(host[0], "can-move"), second = knows(host[1], "can-move");
-	/* If neither host answers, vmtwind may not have been started yet, as in a new cluster. */
-	return first == second && (first || !a->job->live) ? NULL : host[first];
-}
-
 /* A VM stays as it is configured, unless --live is given. */
-static int choose_live_moves(struct apply *a, struct vt_fail *fail)
+static void choose_live_moves(struct apply *a)
 {
 	const xmlNode *resources = config_section(a->before, "resources");
-	const char *older = NULL;
-	bool asked = false;
 	for (unsigned i = 0; i < a->m.units; i++) {
 		const struct vt_unitconf *u = &a->m.unit[i].conf;
 		const xmlNode *vm = config_resource_of_id(resources, u->name);
-		if (!a->wanted.unit[i] || u->drbd || config_may_migrate(vm))
-			continue;
-		if (!asked && (!vm || a->job->live)) {
-			older = find_older_host(a);
-			asked = true;
-		}
-		if (older && a->job->live)
-			return vt_fail(fail, -EPERM, OLDER "; upgrade it and start it there first",
-				       older);
-		a->wanted.restarts[i] = vm ? !a->job->live : older != NULL;
-		if (older && !vm)
-			fprintf(a->job->out,
-				"%s will move only by a shutdown and a start: " OLDER
-				". Later, run: %s\n",
-				u->name, older,
-				VT_SHELL("vmtwin-config", "apply", "--live", u->name));
+		if (a->wanted.unit[i] && !u->drbd && vm && !config_may_migrate(vm))
+			a->wanted.restarts[i] = !a->job->live;
 	}
 	a->wanted.one_move = !config_pair_find(config_section(a->before, "crm_config"),
 					       "cluster_property_set", "migration-limit");
-	return 0;
 }
 
 /* Returns true if a resource is itself a node: a remote or a guest node of pacemaker_remote. */
@@ -221,22 +166,14 @@ static bool has_other_nodes(const struct apply *a)
 	return other;
 }
 
-/*
- * Returns true if the cluster is to pause guests during an outage. A site that is configured so
- * stays so while a host is away. That is safe with a host of an older release too.
- */
+/* Returns true if the cluster is to pause guests during an outage. */
 static bool pauses(const struct apply *a)
 {
 	const struct config_site *site = &a->m.site;
 	if (!site->has_file || !config_model_uses_fence_vmtwin(&a->m) || a->wanted.others ||
 	    config_outage_obstacle(&a->cib, &a->files.host))
 		return false;
-	if (config_freezes(&a->cib) || !a->wanted.site)
-		return config_freezes(&a->cib);
-	for (int i = 0; i < CONFIG_HOSTS; i++)
-		if (!is_online(a, site->host[i]) || !knows(site->host[i], "can-pause"))
-			return false;
-	return true;
+	return a->wanted.site || config_freezes(&a->cib);
 }
 
 static int merge(struct apply *a, struct vt_fail *fail)
@@ -474,7 +411,8 @@ static enum exit_code change(struct apply *a, struct vt_fail *fail)
 	a->wanted.pauses = pauses(a);
 	take_corosync_timing(a);
 	fflush(a->job->out);
-	if (choose_live_moves(a, fail) < 0 || merge(a, fail) < 0 || try_values(a, fail) < 0)
+	choose_live_moves(a);
+	if (merge(a, fail) < 0 || try_values(a, fail) < 0)
 		return EX_FAILED;
 	if (config_live_show(a->job->out, a->before, a->after) > 0)
 		return put_into_force(a, fail);

@@ -81,8 +81,8 @@ void config_check_backups(const struct config_facts *f, const struct host_invent
 	const char *digest = strsep(&rest, "\n"), *problem = strsep(&rest, "\n");
 	if (!output && configured)
 		report_probe(peer,
-			     "not tried, because it does not answer or has an older release; run "
-			     "`vmtwin backup --list` there",
+			     "not tried, because it does not answer; run `vmtwin backup --list` "
+			     "there",
 			     out);
 	if (output && compares)
 		host_compare_backups(own->backup_conf, digest, peer, out);

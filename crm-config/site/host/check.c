@@ -116,32 +116,17 @@ static void check_delays(const struct host_audit *j)
 				     : "");
 }
 
-/*
- * Workers outlive an upgrade. Without promises on both sides a VM ends with its lease when the
- * cluster is stopped in maintenance mode.
- */
+/* A worker keeps the lease with which it was started. */
 static void check_workers(const struct host_audit *j)
 {
 	const struct host_cluster *c = &j->host->cluster;
 	for (unsigned i = 0; c->progress == HOST_FINISHED && i < host_units(j->f); i++) {
-		bool here = c->promises[i] == TRISTATE_NO,
-		     there = c->peer_promises[i] == TRISTATE_NO;
 		if (c->lease_ms[i] && c->lease_ms[i] != j->f->unit[i].lease_ms)
 			report_finding(j->out, FINDING_WARNING,
 				       "unit %s still runs with a lease of %u ms, and its file "
 				       "makes that %u ms; run `vmtwin standby`, then `vmtwin "
 				       "unstandby`, on one host after the other",
 				       j->f->unit[i].name, c->lease_ms[i], j->f->unit[i].lease_ms);
-		const char *where = here ? "this host" : "the other host";
-		if (here && there)
-			where = "both hosts";
-		if (here || there)
-			report_finding(j->out, FINDING_WARNING,
-				       "unit %s still runs in the worker of an older release on "
-				       "%s: its VM does not survive `pcs cluster stop` in "
-				       "maintenance mode; when the VM may stop for a moment: `pcs "
-				       "resource restart %s-mirror-clone`",
-				       j->f->unit[i].name, where, j->f->unit[i].name);
 	}
 }
 
@@ -351,8 +336,8 @@ void host_check_security(const struct host_audit *j)
 /* ---- the same on both hosts ------------------------------------------------------------------ */
 
 /*
- * An older release refuses a file with keys that it does not know, and then stops a running VM: a
- * file in which they differ is not to be copied.
+ * The advice is never to copy the file. During an upgrade, the other host would refuse a key that
+ * it does not know yet, and then stop a running VM.
  */
 static void compare_keys(const struct host_audit *j, const char *unit, char *keys)
 {

@@ -19,16 +19,6 @@
 #define ANSWER_MS 1500
 #define ROUNDS_MAX 64 /* a reply holds some of the units */
 
-/* Only a worker reports `uptodate`, so a host that reports it without promises lacks them. */
-static enum tristate promises(const struct status_host *h)
-{
-	if (h->promises)
-		return TRISTATE_YES;
-	if (h->uptodate >= 0)
-		return TRISTATE_NO;
-	return TRISTATE_UNKNOWN;
-}
-
 static void take_unit(const struct host_ask *a, const struct status_unit *unit)
 {
 	struct host_cluster *c = &a->host->cluster;
@@ -44,8 +34,6 @@ static void take_unit(const struct host_ask *a, const struct status_unit *unit)
 		c->link_up[i] = pair ? TRISTATE_YES : TRISTATE_NO;
 		if (unit->host[1].ready.around.zone.offsets[0])
 			c->peer_zone = unit->host[1].ready.around.zone;
-		c->promises[i] = promises(own);
-		c->peer_promises[i] = promises(&unit->host[1]);
 	}
 }
 

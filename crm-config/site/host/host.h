@@ -86,10 +86,6 @@ struct host_cluster {
 	long nodes_lost;
 	uint32_t lease_ms[VT_UNITS_MAX]; /* in force; 0: the unit does not run here */
 	uint8_t link_up[VT_UNITS_MAX];	 /* enum tristate: the unit's data link is up */
-	/* enum tristate: the unit's worker here supports promises (docs/internals/PROTOCOL.md). */
-	uint8_t promises[VT_UNITS_MAX];
-	/* enum tristate: the unit's worker on the other host supports promises. */
-	uint8_t peer_promises[VT_UNITS_MAX];
 	/* What vmtwind knows of both hosts' versions. */
 	char peer[VT_HOST_NAME_MAX + 1];
 	struct vt_versions versions, peer_versions;

@@ -1,11 +1,10 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * Restarts the workers, which keep their release and their lease until their unit starts again. A
- * standby of each host in turn does that while the VMs keep running.
+ * Restarts the workers, which keep their lease until their unit starts again. A standby of each
+ * host in turn does that while the VMs keep running.
  */
 #include <stdlib.h>
 
-#include "crm-config/plan/cib/outage.h"
 #include "crm-config/site/setup/setup.h"
 #include "cluster/pacemaker/ask.h"
 #include "monitoring/status/live.h"
@@ -16,36 +15,23 @@
 
 static struct status_sample site_state; /* large */
 
-static bool has_stale_worker(const struct setup *s, bool release_counts)
+bool setup_leases_differ(const struct setup *s)
 {
 	status_inspect_mirrors(&site_state, "", NULL);
 	for (const struct config_unit *u = s->model.unit; u < s->model.unit + s->model.units; u++) {
 		const struct status_unit *seen = status_find(&site_state.list, u->conf.name);
 		for (int i = 0; seen && i < CONFIG_HOSTS; i++) {
 			const struct status_host *h = &seen->host[i];
-			if (h->lease_ms > 0 &&
-			    (release_counts ? h->paused < 0 : h->lease_ms != u->conf.lease_ms))
+			if (h->lease_ms > 0 && h->lease_ms != u->conf.lease_ms)
 				return true;
 		}
 	}
 	return false;
 }
 
-bool setup_leases_differ(const struct setup *s)
-{
-	return has_stale_worker(s, false);
-}
-
-static bool lacks_pauses(struct setup *s)
-{
-	return s->running && config_model_uses_fence_vmtwin(&s->model) &&
-	       !config_outage_obstacle(&s->cib, &s->host_conf) && has_stale_worker(s, true) &&
-	       setup_errand(s, "can-pause") == 0;
-}
-
 bool setup_worker_restart_is_due(struct setup *s)
 {
-	return (setup_wants_new_timing(s) && s->model.units > 0) || lacks_pauses(s);
+	return setup_wants_new_timing(s) && s->model.units > 0;
 }
 
 static int all_move_live(struct setup *s)
@@ -82,7 +68,7 @@ static int command(struct setup *s, const char *verb, const char *subject, const
 
 int setup_restart_workers(struct setup *s)
 {
-	if (!lacks_pauses(s) && !setup_leases_differ(s))
+	if (!setup_leases_differ(s))
 		return 0;
 	if (setup_wait(s, GREEN_MS, all_move_live) < 0) {
 		printf("  That is left to you, because %s. Run `vmtwin standby`, then `vmtwin "

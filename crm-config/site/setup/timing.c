@@ -126,11 +126,10 @@ int setup_time_corosync(struct setup *s)
 				     "renew their workers");
 	if (setup_both_are_online(s) < 0 || setup_read_corosync(s) < 0)
 		return -EIO;
+	/* Any errand shows that the other host could restart its corosync-qdevice afterwards. */
 	if (s->corosync.device && setup_errand(s, "can-pause") != 0)
-		return setup_fail(s,
-				  "%s cannot change the times of its quorum device; install this "
-				  "release there",
-				  s->peer);
+		return setup_fail(s, "%s cannot change the times of its quorum device: %s", s->peer,
+				  s->output);
 	if (setup_device_draft(s) < 0 || setup_draft_times(s) < 0 ||
 	    vt_read_file(SETUP_DRAFT, text, sizeof text, &s->fail) < 0 ||
 	    setup_write(s, VT_COROSYNC_CONF, text, 0644) < 0 ||

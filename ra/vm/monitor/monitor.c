@@ -35,8 +35,6 @@
 #define LEFT_S 120	 /* for Pacemaker to follow a VM that has moved away */
 #define WORKER_MS 1000
 #define FROZEN_MAX_S (VM_AGENT_FREEZE_S + VM_QUIESCE_S + VM_AGENT_THAW_S)
-/* A host with 0.2.0 knows a pause only by this beginning of the exit reason. */
-#define PAUSE_MARK "domain "
 
 /* Judges by QEMU's process alone, when libvirt does not run or has just ended. */
 static enum ocf_code monitor_process(const struct vm *vm, const struct vt_fail *why)
@@ -156,13 +154,12 @@ static enum ocf_code monitor_paused(struct vm *vm, virDomainPtr dom, const char 
 	if (vm_is_suspended_by_us(vm->unit)) {
 		vt_condition_set(&vm->conditions, VT_UNSAVED, vm->directory);
 		return ocf_fail(OCF_DEGRADED,
-				PAUSE_MARK
-				"%s waits until its new images are saved; do not resume it",
+				"domain %s waits until its new images are saved; do not resume it",
 				vm->domain);
 	}
 	bool asleep = vm_is_asleep(dom);
 	vt_condition_set(&vm->conditions, asleep ? VT_ASLEEP : VT_PAUSED, what);
-	return ocf_fail(OCF_DEGRADED, PAUSE_MARK "%s is %s; to continue: %s", vm->domain, what,
+	return ocf_fail(OCF_DEGRADED, "domain %s is %s; to continue: %s", vm->domain, what,
 			VT_SHELL("virsh", asleep ? "dompmwakeup" : "resume", VM_DOMAIN(dom)));
 }
 
@@ -176,8 +173,8 @@ static enum ocf_code monitor_full(struct vm *vm, virDomainPtr dom, const char *w
 	virDomainResume(dom);
 	const char *place = vm->directory[0] ? vm->directory : "its disks";
 	vt_condition_set(&vm->conditions, VT_NO_SPACE, place);
-	return ocf_fail(OCF_DEGRADED, PAUSE_MARK "%s is %s; free some space for %s", vm->domain,
-			what, place);
+	return ocf_fail(OCF_DEGRADED, "domain %s is %s; free some space for %s", vm->domain, what,
+			place);
 }
 
 static enum ocf_code monitor_crashed(struct vm *vm, const char *what)
@@ -188,7 +185,7 @@ static enum ocf_code monitor_crashed(struct vm *vm, const char *what)
 		return OCF_SUCCESS;
 	vm_unit_log(vm, "the VM is %s", detail);
 	vt_condition_set(&vm->conditions, VT_CRASHED, detail);
-	return ocf_fail(OCF_DEGRADED, PAUSE_MARK "%s is %s", vm->domain, what);
+	return ocf_fail(OCF_DEGRADED, "domain %s is %s", vm->domain, what);
 }
 
 /*

@@ -32,16 +32,10 @@
 #define FOLLOW_MS 5000
 #define ERRAND_MS 3000
 
-static int check_mirror(const struct vt_kv *seen, const char *peer, struct vt_fail *fail)
+static int check_mirror(const struct vt_kv *seen, struct vt_fail *fail)
 {
 	if (seen->len == 0 || vm_role_reply_has(seen, "failed", "1"))
 		return vt_fail(fail, -ENOTSUP, "its mirror has failed on this host");
-	if (!vt_kv_get(seen, "move"))
-		return vt_fail(fail, -ENOTSUP,
-			       "the unit's worker on this host is of an older release");
-	if (vm_role_reply_has(seen, "move-old-peer", "1"))
-		return vt_fail(fail, -ENOTSUP, "the unit's worker on %s is of an older release",
-			       peer);
 	return 0;
 }
 
@@ -150,7 +144,7 @@ static int connect_hosts(const struct vm *vm, const struct vt_kv *seen, struct v
 	if (rc != 0)
 		return rc;
 	if (!vm_stream_is_used(stream) || !vm_role_reply_has(hello, "stream", "1")) {
-		vm_stream_end(stream); /* an older release takes the memory from libvirt */
+		vm_stream_end(stream); /* the memory then goes through libvirt */
 		return 0;
 	}
 	rc = vm_role_keep_alive(vm->unit, fail);
@@ -300,7 +294,7 @@ static enum ocf_code leave(struct vm_departure *d)
 		clean_up(vm);
 		return OCF_SUCCESS;
 	}
-	if (check_mirror(&seen, peer, &fail) < 0 || check_vm(vm, &live, &fail) < 0)
+	if (check_mirror(&seen, &fail) < 0 || check_vm(vm, &live, &fail) < 0)
 		return report_failure(d, &fail, false);
 	if (vm_prepare_live_move(vm, vm->dom, &fail) == 0) {
 		vm_unit_log(vm, "the VM is moving live to %s", peer);

@@ -92,7 +92,7 @@ static int define(struct vm *vm, struct vt_fail *fail)
 	char *saved = vm_read_file(vm->config, &doubt, fail);
 	char *xml = NULL;
 	if (saved)
-		xml = vm_portable(saved); /* an older release saves it as it is */
+		xml = vm_portable(saved); /* the file may have been saved as libvirt printed it */
 	free(saved);
 	if (xml && doubt.code != 0)
 		*fail = doubt;

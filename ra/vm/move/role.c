@@ -112,7 +112,7 @@ int vm_role_give(const struct vm *vm, int limit_ms, struct vt_fail *fail)
 {
 	struct vt_kv reply;
 	int rc = worker_ask(vm->unit, "demote", limit_ms, &reply, fail);
-	if (rc == -ECONNREFUSED) /* the worker is gone, or of release 0.1.0 */
+	if (rc == -ECONNREFUSED) /* the worker is gone, or still starting */
 		rc = ask_vmtwind(vm, "demote", false, limit_ms, fail);
 	return rc == -ENOENT || rc == -ECONNREFUSED ? 0 : rc;
 }

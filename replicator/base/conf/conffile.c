@@ -113,7 +113,7 @@ static bool count_of(enum vt_conf_kind kind, const char *value, uint64_t *count)
 	return ms % unit_ms == 0;
 }
 
-/* What release 0.2.0 accepts stays as it is, because the hosts compare hashes of these texts. */
+/* A plain value stays as it is, because the hosts compare hashes of these texts. */
 const char *vt_conf_spelling(enum vt_conf_kind kind, const char *value, char out[VT_QUANTITY_TEXT])
 {
 	uint64_t count;

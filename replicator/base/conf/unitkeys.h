@@ -5,7 +5,7 @@
  * members of struct vt_key (base/conf/key.h).
  *
  * UNIT_KEY: every program checks it. The field is in struct vt_unitconf, and its functions are in
- * base/conf/unitconf.c. A new one is not always_written, because older releases refuse the key.
+ * base/conf/unitconf.c. A new one is not always_written, because the previous release refuses it.
  *
  * VM_KEY: only vmtwin-config checks its value. The field is in struct config_unit, and its
  * functions are in crm-config/plan/model/keys.c.

@@ -11,10 +11,5 @@
  * stores the peer's credentials there: pid 0 and uid -1 if they are unknown.
  */
 bool vt_peer_is_root(int fd, struct ucred *who);
-/*
- * Returns true if a message is waiting on fd, a datagram socket with SO_PASSCRED, and root has sent
- * it. Does not block, and leaves the message in the queue.
- */
-bool vt_peer_next_is_roots(int fd);
 
 #endif

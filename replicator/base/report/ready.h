@@ -17,13 +17,12 @@
 	"off too. The VMs then stand still until a person runs `vmtwin lost` for that host"
 #define VT_BMC_NOTE VT_BMC_RISK ". To change that, run `vmtwin setup` on both hosts"
 
-/* Exit codes of the errands "may-stop" and "may-start", which print the reason. An older release
- * ends with 1. */
+/* Exit codes of the errands "may-stop" and "may-start", which print the reason. */
 enum { VT_READY_EXIT_NO = 10, VT_READY_EXIT_UNKNOWN };
 
 /* The states are ordered from best to worst. */
 enum vt_ready_state {
-	VT_READY_UNREPORTED, /* not judged yet, or by a release that does not judge */
+	VT_READY_UNREPORTED, /* not judged yet */
 	VT_READY_YES,
 	VT_READY_DOUBT, /* a start might work: memory is tight, or the check itself failed */
 	VT_READY_NO,

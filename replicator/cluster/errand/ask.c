@@ -52,9 +52,9 @@ static int get_ticket(struct asking *a, int timeout_ms, struct vt_fail *fail)
 	}
 	if (rc == 0 && !a->server)
 		vt_fail(fail, -ENOTCONN,
-			"%s does not answer: it has just failed, or its vmtwind is stopped, busy "
-			"with another command, or of an older release; if it is on, see `systemctl "
-			"status vmtwind` and `vmtwind --version` there",
+			"%s does not answer: it has just failed, or its vmtwind is stopped or "
+			"busy with another command; if it is on, see `systemctl status vmtwind` "
+			"there",
 			a->msg.host);
 	return rc == 0 && a->server ? 0 : -ENOTCONN;
 }

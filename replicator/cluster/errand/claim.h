@@ -2,8 +2,7 @@
 /*
  * Claims: cluster-wide locks that keep conflicting commands from running at the same time. A claim
  * is the membership of a CPG group whose name says what is claimed, and by whom. It is therefore
- * released when its process and that process's forks have exited, however they exit. Commands of
- * release 0.2.0 and before claim nothing.
+ * released when its process and that process's forks have exited, however they exit.
  *
  * A step that can outlive a killed command marks its unit in the same way. Such a mark refuses
  * nobody, but the next command waits for it.

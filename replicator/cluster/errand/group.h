@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * The CPG group that carries the requests and replies of errands. It is separate from the masters'
- * group, so an older release receives none of them. Only messages with a valid seal (seal.h) are
- * delivered. corosync's calls have no timeouts, so the process exits if one hangs (S7).
+ * group. Only messages with a valid seal (seal.h) are delivered. corosync's calls have no timeouts,
+ * so the process exits if one hangs (S7).
  */
 #ifndef VMTWIN_CLUSTER_ERRAND_GROUP_H
 #define VMTWIN_CLUSTER_ERRAND_GROUP_H

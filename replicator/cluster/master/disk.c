@@ -59,15 +59,14 @@ static char process_state(pid_t pid)
 
 /*
  * A worker is blocked if it reads no messages and waits in the kernel. After minutes of that, it is
- * detached. A worker of an older release does not report how long it would wait.
+ * detached.
  */
 static bool is_blocked(const struct master_unit *unit)
 {
 	int unread = 1;
 	if (unit->state == MASTER_ATTACHED)
 		ioctl(unit->fd, SIOCOUTQ, &unread);
-	return unread > 0 && unit->has_status && vt_kv_get(&unit->status.kv, "disk-limit_s") &&
-	       process_state(unit->pid) == 'D';
+	return unread > 0 && unit->has_status && process_state(unit->pid) == 'D';
 }
 
 static long limit_s(const struct master_unit *unit)

@@ -192,7 +192,6 @@ static enum exit_code may_start(struct task *t)
 	return code;
 }
 
-/* An older release ignores the request's text, and so at worst makes a trial too many. */
 static enum exit_code make_trial(struct task *t)
 {
 	const char *const judge = VT_READY_PATH;
@@ -381,7 +380,7 @@ static enum exit_code show_installing(struct task *t)
 	return vt_is_installing() ? (enum exit_code)VT_INSTALLING_EXIT : EX_DONE;
 }
 
-/* Only shows that this release has a feature: older releases do not know the errand. */
+/* Only shows that this host answers. Release 0.5.0 asks before it configures moves or pauses. */
 static enum exit_code affirm(struct task *t)
 {
 	(void)t;

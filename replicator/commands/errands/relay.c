@@ -101,6 +101,7 @@ enum exit_code relay_begin(struct relays *all, const struct relay_request *reque
 	int rc = -EBUSY;
 	if (r)
 		rc = start(r, request->argv);
+	/* The 2 tells release 0.5.0 that the errors come apart from the output. */
 	if (rc == 0)
 		fprintf(out, "%" PRIu64 " 2\n", r->id);
 	else

@@ -261,19 +261,6 @@ static bool ask_guests(struct site *s)
 
 /* ---- this host's part ------------------------------------------------------------------------ */
 
-/*
- * Returns true if the host has release 0.2.0, which refuses this errand. That release knows neither
- * of a UPS nor of GUESTS_NOTE.
- */
-static bool is_older(const char *host)
-{
-	char *output = NULL;
-	struct vt_fail ignored;
-	int code = errand_ask(ERRAND(host, "room", "", NULL, "/", CALL_MS), &output, &ignored);
-	free(output);
-	return code > 0;
-}
-
 /* Pacemaker knows nothing of the guests that are no units, so each host says whether it has any. */
 static void note_guests(struct site *s, bool some)
 {
@@ -345,14 +332,12 @@ static enum exit_code do_part(struct site *s)
 	vt_site_down_begin();
 	log_and_fail_held_writes(NULL, "the site is shut down (vmtwin shutdown --site)");
 	note_guests(s, true);
-	/* A shared UPS must not cut off a host that does not say when its guests are off. */
-	bool outlasts = s->other && s->ups.program && !s->stay_off && is_older(s->other);
 	for (;; poll(NULL, 0, JOB_POLL_MS)) {
 		/* The standby comes first, or Pacemaker would start the guests again. */
 		bool busy = cluster_is_busy(s);
 		bool guests = ask_guests(s);
 		note_guests(s, guests);
-		if (!(guests || busy || (outlasts && s->other) || other_has_guests(s)) ||
+		if (!(guests || busy || other_has_guests(s)) ||
 		    vt_boottime_ns() >= s->cluster_end_ns)
 			return power_off(s);
 	}
@@ -361,10 +346,8 @@ static enum exit_code do_part(struct site *s)
 static bool start_part(struct site *s, const char *host, struct vt_fail *fail)
 {
 	char words[64], *output;
-	/* An older release would exit because of the unknown option. */
-	bool stay_off = s->stay_off && !is_older(host);
 	snprintf(words, sizeof words, "shutdown\n--site\n--within\n%dms%s", vt_ms_until(s->end_ns),
-		 stay_off ? "\n--stay-off" : "");
+		 s->stay_off ? "\n--stay-off" : "");
 	int code = errand_ask(ERRAND(host, "begin", "", NULL, words, CALL_MS), &output, fail);
 	if (code > 0)
 		vt_fail(fail, -EIO, "on %s: %.*s", host, (int)strcspn(output, "\n"), output);

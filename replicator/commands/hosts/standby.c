@@ -218,7 +218,7 @@ static enum exit_code move_ahead(struct standby *s)
 			return vt_error(EX_FAILED,
 					"%s is not in standby, because a VM has not moved",
 					job->subject);
-		/* pcs and older releases know nothing of the claim. */
+		/* pcs knows nothing of the claim. */
 		if (m->count > 0 && job_refresh(job) && !job_is_in_service(job->crm, m->to))
 			return job_fail(job,
 					"it is not in standby, because %s is out of service now",
@@ -405,14 +405,6 @@ static bool returns_from_update(const struct job *job, const char *host)
 	       strcmp(update->host, host) == 0;
 }
 
-/* A release that does not judge its readiness answers no errand either. */
-static bool judges_readiness(const struct job *job, const char *host, const char *name)
-{
-	const struct status_unit *unit = status_find(&job->site->list, name);
-	return unit && unit->host[strcmp(host, job->self) != 0].ready.state != VT_READY_UNREPORTED;
-}
-
-/* A release without trial starts refuses the errand, which is no fault. */
 static enum exit_code try_unit(struct job *job, const char *unit, struct errand_group *group)
 {
 	const char *host = job->subject;
@@ -426,7 +418,7 @@ static enum exit_code try_unit(struct job *job, const char *unit, struct errand_
 		code = job_try_errand(job, &trial);
 	if (code < 0)
 		return EX_FAILED;
-	if (code == EX_DONE || strstr(job->output, ERRAND_NOT_KNOWN))
+	if (code == EX_DONE)
 		return EX_DONE;
 	job->output[strcspn(job->output, "\n")] = '\0';
 	return vt_error(EX_FAILED,
@@ -451,7 +443,7 @@ static enum exit_code await_trials(struct standby *s, const char *host)
 	if (!job->site || returns_from_update(job, host))
 		return EX_DONE;
 	for (int i = 0; i < s->count && code == EX_DONE; i++) {
-		if (!comes_back(job, s->units[i]) || !judges_readiness(job, host, s->units[i]))
+		if (!comes_back(job, s->units[i]) || !status_find(&job->site->list, s->units[i]))
 			continue;
 		if (vt_boottime_ns() >= announce_ns) {
 			job_print(job, "is making a trial start of each VM");

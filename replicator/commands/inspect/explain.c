@@ -48,10 +48,7 @@ static void print_stored_record(FILE *out, const char *unit)
 	}
 }
 
-/*
- * Returns the explanation in the reply, or NULL if there is none. A worker of an older release
- * sends no brief version.
- */
+/* Returns the explanation in the reply, or NULL if there is none. Only a worker has a brief one. */
 static const char *worker_text(const struct vt_kv *reply, bool brief)
 {
 	const char *text = brief ? vt_kv_get(reply, "brief") : NULL;
@@ -241,8 +238,6 @@ static void print_outage(FILE *out, const struct status_sample *site)
 		return;
 	char *status = vm_status_read(conf.domain);
 	const char *obstacle = vt_pause_obstacle(u->name, &room);
-	if (!obstacle && u->host[0].paused < 0)
-		obstacle = "its worker is of an older release, until this host has been in standby";
 	if (!obstacle)
 		obstacle = vm_pause_obstacle(status, conf.directory);
 	free(status);

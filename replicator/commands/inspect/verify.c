@@ -112,17 +112,11 @@ static enum exit_code report(const char *unit, const struct vt_kv *end, bool jso
 	return strcmp(daemon_word(end, "found"), "0") == 0 ? EX_DONE : EX_DIFFERENT;
 }
 
-static enum exit_code verify(const char *unit, const char *key, bool value, bool json)
+static enum exit_code verify(const char *unit, bool gentle, bool json)
 {
 	struct vt_kv reply;
 	struct vt_fail fail = {0};
-	int rc = daemon_ask("verify", unit, key, value, ANSWER_MS, &reply, &fail);
-	if (rc == -ENOSYS)
-		return vt_error(EX_FAILED,
-				"%s: the unit's worker on this host was started by an older "
-				"release and cannot compare; nothing was changed. Restart the unit "
-				"to replace it; this restarts the VM",
-				unit);
+	int rc = daemon_ask("verify", unit, "gentle", gentle, ANSWER_MS, &reply, &fail);
 	if (rc != 0) {
 		enum exit_code code = ask_exit_code(rc);
 		if (rc == -EREMOTE)
@@ -181,7 +175,7 @@ static bool verify_if_due(size_t index, enum exit_code *code)
 			       "bytes would win; run `vmtwin move %s`",
 			       name, name);
 	else if (is_due(unit))
-		own = verify(name, "gentle", true, false);
+		own = verify(name, true, false);
 	if (own != EX_DONE && own != EX_ELSEWHERE)
 		*code = own;
 	bool more = unit && !work_stopped();
@@ -221,7 +215,7 @@ enum exit_code verify_command(const struct vt_call *call)
 		return verification_undo(call, &kept, yes);
 	if (drop)
 		return verification_delete(call->unit, &kept, yes);
-	return verify(call->unit, "repair", repair, json);
+	return verify(call->unit, false, json);
 }
 
 const char verify_help[] =
@@ -233,7 +227,7 @@ const char verify_help[] =
     "which is what the VM reads, and cannot take over until then. What is replaced is kept.\n"
     "What one disk cannot read is taken from the other.\n"
     "The VM's own reads and writes come first. To stop it, press Ctrl-C.\n\n"
-    "  --repair         needed only while a worker older than 0.2.0 runs\n"
+    "  --repair         has no effect: differences are always repaired\n"
     "  --json           for programs\n"
     "  --due            gently compare this host's units that were not compared for 30 days\n"
     "  --list           show the replaced bytes that are kept\n"

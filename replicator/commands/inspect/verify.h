@@ -14,7 +14,6 @@ struct verification_report {
 	/* The kinds of differences that were seen. They decide the advice at the end. */
 	struct verification_seen {
 		bool unread;   /* this host can't read something */
-		bool content;  /* some content differs, and was not repaired */
 		bool repaired; /* some content was repaired */
 		bool names;    /* names or attributes differ */
 	} seen;

@@ -138,9 +138,9 @@ static void print_replaced(const char *unit, const struct vt_kv *end)
 {
 	const char *dir = daemon_word(end, "kept-in"), *host = daemon_word(end, "host");
 	const char *name = strrchr(dir, '/');
-	long on_both = vt_kv_long(end, "kept-on-both", -1); /* older workers keep no way back */
-	print_kept(unit, "The replaced bytes are", dir, on_both == 1 ? "both hosts" : host);
-	if (name && on_both >= 0)
+	bool on_both = vt_kv_long(end, "kept-on-both", 0);
+	print_kept(unit, "The replaced bytes are", dir, on_both ? "both hosts" : host);
+	if (name)
 		printf("If the copy on %s was the wrong one, take the repair back: `vmtwin stop "
 		       "%s`, then "
 		       "`vmtwin verify %s --undo %s`.\n",
@@ -198,11 +198,6 @@ static void print_next_steps(const char *unit, const struct vt_kv *end,
 		       host, peer, peer, host);
 		return;
 	}
-	/* One of the two workers is older than 0.2.0. */
-	if (!vt_kv_long(end, "repair", 0) && (seen->content || more > 0))
-		printf("To replace differing content of %s by that of %s, which is what the VM "
-		       "reads, run `vmtwin verify %s --repair`.\n",
-		       peer, host, unit);
 	if (seen->names || more > 0)
 		printf("If names or attributes differ: they are not repaired. Only then, to have "
 		       "%s copy everything again, run `vmtwin discard-fork %s --even-so` on that "
@@ -215,14 +210,13 @@ static void note_kind(struct verification_seen *seen, const struct vt_kv *page, 
 {
 	const char *kind = value(page, i, "kind");
 	bool repaired = value(page, i, "repaired")[0] == '1';
+	bool is_range = strcmp(kind, "content") == 0 ||
+			(strcmp(kind, "unreadable") == 0 && value(page, i, "to")[0]);
 	if (repaired)
 		seen->repaired |= strcmp(kind, "content") == 0;
 	else if (strcmp(kind, "unread") == 0)
 		seen->unread = true;
-	else if (strcmp(kind, "content") == 0 ||
-		 (strcmp(kind, "unreadable") == 0 && value(page, i, "to")[0])) /* a range */
-		seen->content = true;
-	else
+	else if (!is_range)
 		seen->names = true;
 }
 

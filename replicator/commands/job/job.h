@@ -248,8 +248,6 @@ struct job_relay {
 	const char *host;
 	uint64_t id;
 	size_t offset;
-	/* The last reply holds the command's errors. Release 0.2.0 sends them within the output. */
-	bool errors_last;
 	enum exit_code code; /* once job_relay_follow() has returned false */
 };
 /*

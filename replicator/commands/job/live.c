@@ -220,7 +220,7 @@ enum exit_code job_live_move(struct job *job, const char *rsc, const char *host)
 enum exit_code live_command(const struct vt_call *call)
 {
 	const char *const *words = call->argument;
-	/* Errors name the command that was typed. Older releases send a host's name instead. */
+	/* Errors name the command that was typed. */
 	const struct vt_command typed = {.name =
 					     strcmp(words[2], "standby") == 0 ? "standby" : "move"};
 	struct job job = {.cmd = &typed, .subject = call->unit};

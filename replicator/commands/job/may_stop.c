@@ -41,37 +41,14 @@ static int ask(struct job *job, const struct errand *errand)
 	return code;
 }
 
-/*
- * An older release reports only its readiness, which does not distinguish a lost disk from one that
- * is not mirrored.
- */
-static int ask_older(struct job *job, const char *name, const char *host)
-{
-	struct status_overview overview;
-	mover_refresh(name);
-	const struct status_unit *unit = job_overview(&overview, name);
-	const struct status_host *h =
-	    unit ? &unit->host[strcmp(unit->host[1].name, host) == 0] : NULL;
-	if (!h || h->ready.state != VT_READY_NO || h->ready.cause < VT_READY_HOST)
-		return 0;
-	vt_ready_line(&h->ready, host, job->output);
-	return VT_READY_EXIT_NO;
-}
-
 /* Asks the host whether the VM could start there. Returns an answer for stop_is_refused(). */
 static int ask_start(struct job *job, const struct job_stop *stop, const char *host)
 {
 	int answer = ask(job, ERRAND(host, "may-start", stop->unit, NULL, stop->backup));
 	if (answer < 0 && stop->judged)
 		return 0;
-	if (answer != EX_FAILED)
-		return answer;
-	/* The host also answers EX_FAILED if its unit file has an error. */
-	if (ask(job, ERRAND(host, "file", stop->unit)) != EX_DONE)
-		return VT_READY_EXIT_NO;
-	if (stop->backup)
-		return 0;
-	return ask_older(job, stop->unit, host);
+	/* The host answers EX_FAILED if its unit file has an error. */
+	return answer == EX_FAILED ? VT_READY_EXIT_NO : answer;
 }
 
 bool job_could_start(struct job *job, const char *unit, const char *host, const char *xml)

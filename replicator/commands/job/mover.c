@@ -66,7 +66,6 @@ void mover_add(struct mover *m, const struct status_unit *unit)
 	snprintf(vm->mirror, sizeof vm->mirror, "%s-mirror", unit->name);
 	snprintf(vm->clone, sizeof vm->clone, "%s-mirror-clone", unit->name);
 	memcpy(vm->rsc, vm_find(m->job->crm, unit->name, unit->domain)->id, sizeof vm->rsc);
-	vm->hands_over = unit->host[0].hands_over && unit->host[1].hands_over;
 	enum status_live live = status_live(unit, vm->obstacle);
 	vm->pull = live == STATUS_LIVE_NO || m->restart ? PULL_MIRROR : PULL_SCORE;
 }
@@ -246,8 +245,7 @@ static enum exit_code move_by_constraints(const struct mover *m, const struct mo
 	struct job_waiting w = tick_of(m, vm);
 	w.goes_on = goes_on;
 	w.ctx = &h;
-	bool requests_restart = m->restart && vm->hands_over && !vm->arrived,
-	     both = vm->pull == PULL_VM;
+	bool requests_restart = m->restart && !vm->arrived, both = vm->pull == PULL_VM;
 	if (requests_restart && job_live_step(m->job, "restart", vm->unit, m->from) != EX_DONE)
 		return EX_FAILED;
 	bool accepted =

@@ -38,9 +38,7 @@ enum exit_code job_relay_begin(struct job *job, struct job_relay *r, const char 
 {
 	if (job_need_online(job, host) != EX_DONE || start_on(job, host, words) != EX_DONE)
 		return EX_FAILED;
-	char *streams;
-	*r = (struct job_relay){.host = host, .id = strtoull(job->output, &streams, 10)};
-	r->errors_last = strtol(streams, NULL, 10) == 2;
+	*r = (struct job_relay){.host = host, .id = strtoull(job->output, NULL, 10)};
 	return EX_DONE;
 }
 
@@ -56,7 +54,8 @@ bool job_relay_follow(struct job *job, struct job_relay *r, struct job_bar *bar)
 	if (bar && job->output[0])
 		job_bar_end(bar);
 	vt_replace_control_chars(job->output);
-	fputs(job->output, r->errors_last && status != ERRAND_GOES_ON ? stderr : stdout);
+	/* The last reply has what the command wrote to its standard error. */
+	fputs(job->output, status == ERRAND_GOES_ON ? stdout : stderr);
 	if (status == ERRAND_GOES_ON)
 		return true;
 	r->code = status < 0 ? EX_FAILED : (enum exit_code)status;

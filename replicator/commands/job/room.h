@@ -17,7 +17,7 @@ struct room_need {
 
 /*
  * Returns EX_DONE if both hosts have the space, or EX_FAILED after printing which one lacks it. A
- * host that is offline, or whose release is too old to report its space, passes.
+ * host that is offline, or does not report its space, passes.
  */
 enum exit_code room_check(struct job *job, const struct room_need *need);
 /* Prints a warning for each host that lacks the space for a thin disk to grow to `bytes`. */

@@ -43,7 +43,7 @@ enum protect_copy_step protect_copy_decide(const struct protect_copy_facts *fact
 /* What a host's store holds, by the answer to the errand "copy". */
 enum unprotect_copy {
 	COPY_MAY_BE_NEWEST,
-	COPY_AHEAD, /* known to be newer than the other host's; no release before 0.5.0 says so */
+	COPY_AHEAD, /* known to be newer than the other host's */
 	COPY_OLD,
 	COPY_NOTHING,
 };

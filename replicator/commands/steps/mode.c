@@ -50,8 +50,8 @@ static enum exit_code notify_worker(const char *unit, enum vt_mode mode)
 	const char *peer = daemon_word(&reply, "peer");
 	if (rc == -ECONNREFUSED) {
 		printf("unit %s: mode = %s is in its file on this host, and applies from the next "
-		       "start. The unit does not run here, or its worker is of an older release. "
-		       "Run the same command on the other host\n",
+		       "start. The unit does not run here. Run the same command on the "
+		       "other host\n",
 		       unit, name);
 		return EX_DONE;
 	}
@@ -83,10 +83,7 @@ static enum exit_code notify_worker(const char *unit, enum vt_mode mode)
 		       "mode\n",
 		       unit, peer);
 	else if (!in_use)
-		printf("  run `vmtwin mode %s %s` on %s too. If its release does not know this "
-		       "mode, upgrade it first. Do not write %s into its file: the unit would not "
-		       "start there\n",
-		       unit, name, peer, name);
+		printf("  run `vmtwin mode %s %s` on %s too\n", unit, name, peer);
 	return EX_DONE;
 }
 
@@ -120,8 +117,4 @@ const char mode_help[] =
     "          up to lag_max_mib and lag_max_s in the unit's file\n\n"
     "Except in mode async, a flush waits for both disks. While the two hosts' files differ,\n"
     "the stricter mode applies; sync, if one of them says flush.\n\n"
-    "An older release refuses a unit file with a mode or a key that it does not know, and\n"
-    "may stop a running VM. Never write them into the file on a host with such a release.\n"
-    "Before a downgrade, run this command with sync on both hosts, and remove the keys\n"
-    "that " VT_GUIDE "UPGRADING.md lists.\n\n"
     "Exit codes: 0 done, 1 refused, 4 the worker did not answer, 64 wrong usage.\n";

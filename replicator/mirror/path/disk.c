@@ -57,8 +57,6 @@ void path_read_failed(struct data_path *path, struct store_inode *inode, uint64_
 	    [UNREAD_UNWRITTEN] = "the other host has it, but it cannot be written back",
 	    [UNREAD_ON_BOTH] = "the other host has lost it too, so that read fails",
 	    [UNREAD_ALONE] = "no other up-to-date copy can be asked, so that read fails",
-	    [UNREAD_OLDER_PEER] =
-		"the other host's release cannot repair it, so this copy is given up",
 	    [UNREAD_PEER_LACKS] = "the other host's copy stays incomplete",
 	    [UNREAD_IN_OLDER_COPY] = "the older copy has zeroes in its place",
 	};

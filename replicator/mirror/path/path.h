@@ -90,8 +90,7 @@ struct path_events {
 	void (*carried)(void *ctx);
 	/*
 	 * Target, called from within verify_frame: records whether this copy differs from the
-	 * source's. Returns true once the record is on the disk; otherwise it is called again. NULL
-	 * if nobody records it.
+	 * source's. Returns true once the record is on the disk; otherwise it is called again.
 	 */
 	bool (*flawed)(void *ctx, bool flawed);
 	/*

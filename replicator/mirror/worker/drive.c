@@ -85,7 +85,7 @@ static void persist(struct worker *w, const struct core_durable *durable)
 		changes_rebase(w->path, was, w->map_base, source, write_slot, w);
 		return;
 	}
-	if (w->map_base != was && w->map_base != 0 && link_peer_logs(w->link)) {
+	if (w->map_base != was && w->map_base != 0 && link_is_up(w->link)) {
 		changes_begin_with_activity_log(w->path, w->map_base, write_slot, w);
 		return;
 	}

@@ -14,9 +14,6 @@ static void on_link_up(void *ctx)
 {
 	struct worker *w = ctx;
 	struct core_event e = {.type = CORE_EVENT_LINK_UP};
-	e.u.peer_promises = link_peer_promises(w->link);
-	e.u.peer_modes = link_peer_compares(w->link); /* no release has only one of them */
-	e.u.peer_hands_over = link_peer_hands_over(w->link);
 	w->link_note[0] = '\0';
 	worker_event(w, &e);
 }
@@ -87,8 +84,6 @@ void worker_link_open(struct worker *w)
 	    .rings = w->who.at.rings,
 	    .connector = w->core.config.slot == 0,
 	    .timeout_ms = w->conf.link_timeout_ms,
-	    .compares = true,
-	    .logs = true,
 	    .packs = w->conf.compress,
 	    .commits_file = w->paths.commits,
 	};

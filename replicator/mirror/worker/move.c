@@ -134,7 +134,6 @@ void worker_move_put(const struct worker *w, struct vt_kv *kv)
 		stage = m->from_here ? "leaves" : "arrives";
 	vt_kv_add(kv, "move", "%s", stage);
 	vt_kv_add(kv, "move-left", "%d", core_has_left(&w->core));
-	vt_kv_add(kv, "move-old-peer", "%d", w->core.link_up && !w->core.peer_hands_over);
 	vt_kv_add(kv, "move-took-ms", "%u", w->hand_over.took_ms);
 	if (ring >= 0)
 		vt_kv_add(kv, "move-self", "%s", w->who.at.self[ring]);

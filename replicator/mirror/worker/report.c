@@ -353,7 +353,7 @@ void worker_report(struct worker *w)
 	    w->core.d.lease_ms > w->core.pair_lease_ms ? w->core.d.lease_ms : w->core.pair_lease_ms;
 	vt_kv_add(kv, "lease_ms", "%u",
 		  agreed_ms > w->conf.lease_ms ? agreed_ms : w->conf.lease_ms);
-	/* Workers outlive an upgrade, and those of older releases do not send these keys. */
+	/* Without these keys, a host with release 0.5.0 would warn, and move no VM live. */
 	vt_kv_add(kv, "promises", "1");
 	vt_kv_add(kv, "hands_over", "1");
 	vt_kv_add(kv, "paused", "%d", w->core.paused);

@@ -110,7 +110,7 @@ static void reply_with_status(struct worker *w, struct verify *v, uint32_t id, l
 	vt_kv_add(kv, "state", "%s", states[l.state]);
 	vt_kv_add(kv, "host", "%s", w->who.self_name);
 	vt_kv_add(kv, "peer", "%s", w->who.peer_name);
-	vt_kv_add(kv, "repair", "1"); /* workers older than 0.2.0 did so on request only */
+	vt_kv_add(kv, "repair", "1"); /* for the JSON of `vmtwin verify` */
 	vt_kv_add(kv, "flawed", "%d", l.flawed);
 	vt_kv_add(kv, "resync", "%d", l.resyncs);
 	vt_kv_add(kv, "bytes", "%llu", (unsigned long long)l.total_bytes);

@@ -2,9 +2,9 @@
 /*
  * Decides whether two events report the same thing about two VMs. Their texts are compared, because
  * format 1 of the history has an event's reason and figures only there, and a message may be made
- * from the other host's events or from stored ones. A new member would not help: an older release
- * does not make it, and drops it from what it passes on. No phrase is searched for, so any text may
- * be reworded. The answer only decides which events share a paragraph.
+ * from the other host's events or from stored ones. A new member would not help: stored events lack
+ * it, and the previous release drops it from what it passes on. No phrase is searched for, so any
+ * text may be reworded. The answer only decides which events share a paragraph.
  */
 #include <ctype.h>
 #include <strings.h>

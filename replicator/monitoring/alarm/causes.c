@@ -446,7 +446,7 @@ static enum alarm_answer away(struct alarm_case *c)
 	const struct alarm_site *site = c->site;
 	const struct alarm_host_report *report = site->report[c->host];
 	bool units = site->list->count > 0;
-	if (!report && site->met && site->joined && units && !site->list->unit[0].host[1].gone)
+	if (!report && site->joined && units && !site->list->unit[0].host[1].gone)
 		return is_away(c, "vmtwin-watch", "systemctl restart vmtwin-watch", ALARM_SLOW,
 			       "a failover to that host is not told");
 	if (!report)

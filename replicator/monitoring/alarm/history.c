@@ -9,30 +9,30 @@
 #include "base/text/text.h"
 
 const struct alarm_cause_names alarm_cause[ALARM_CAUSES] = {
-    [ALARM_FAILOVER] = {"failover", "failover", 1},
-    [ALARM_DOWN] = {"down", "VM down", 1},
-    [ALARM_PAUSED] = {"paused", "VM stands still", 1},
-    [ALARM_INTERRUPTED] = {"interrupted", "VM was interrupted", 4},
-    [ALARM_FORK] = {"fork", "fork", 1},
-    [ALARM_DIFFERENCES] = {"differences", "copies differ", 1},
-    [ALARM_STALL] = {"stall", "resync does not advance", 1},
-    [ALARM_ONE_COPY] = {"one-copy", "one copy only", 1},
-    [ALARM_NOT_READY] = {"not-ready", "not ready", 1},
-    [ALARM_BACKUP] = {"backup", "no recent backup", 2},
-    [ALARM_DRILL] = {"drill", "drill failed", 2},
-    [ALARM_DIRTY] = {"dirty", "an image needs a repair", 8},
-    [ALARM_FENCING] = {"fencing", "fencing or witness", 1},
-    [ALARM_REPOSITORY] = {"repository", "backup repository", 3},
-    [ALARM_UPDATE] = {"update", "update is stuck", 6},
-    [ALARM_NETWORK] = {"network", "a network has failed", 7},
-    [ALARM_FENCE_DEVICE] = {"fence-device", "a fence device has failed", 7},
-    [ALARM_SPACE] = {"space", "space runs out", 1},
-    [ALARM_DISK] = {"disk", "sick disk", 5},
-    [ALARM_AWAY] = {"away", "service away", 1},
-    [ALARM_MOVE] = {"move", "moved", 1},
-    [ALARM_RESTART] = {"restart", "restarted", 1},
-    [ALARM_VERIFIED] = {"verified", "verified", 1},
-    [ALARM_RESTORED] = {"restored", "restored", 3},
+    [ALARM_FAILOVER] = {"failover", "failover"},
+    [ALARM_DOWN] = {"down", "VM down"},
+    [ALARM_PAUSED] = {"paused", "VM stands still"},
+    [ALARM_INTERRUPTED] = {"interrupted", "VM was interrupted"},
+    [ALARM_FORK] = {"fork", "fork"},
+    [ALARM_DIFFERENCES] = {"differences", "copies differ"},
+    [ALARM_STALL] = {"stall", "resync does not advance"},
+    [ALARM_ONE_COPY] = {"one-copy", "one copy only"},
+    [ALARM_NOT_READY] = {"not-ready", "not ready"},
+    [ALARM_BACKUP] = {"backup", "no recent backup"},
+    [ALARM_DRILL] = {"drill", "drill failed"},
+    [ALARM_DIRTY] = {"dirty", "an image needs a repair"},
+    [ALARM_FENCING] = {"fencing", "fencing or witness"},
+    [ALARM_REPOSITORY] = {"repository", "backup repository"},
+    [ALARM_UPDATE] = {"update", "update is stuck"},
+    [ALARM_NETWORK] = {"network", "a network has failed"},
+    [ALARM_FENCE_DEVICE] = {"fence-device", "a fence device has failed"},
+    [ALARM_SPACE] = {"space", "space runs out"},
+    [ALARM_DISK] = {"disk", "sick disk"},
+    [ALARM_AWAY] = {"away", "service away"},
+    [ALARM_MOVE] = {"move", "moved"},
+    [ALARM_RESTART] = {"restart", "restarted"},
+    [ALARM_VERIFIED] = {"verified", "verified"},
+    [ALARM_RESTORED] = {"restored", "restored"},
 };
 
 static void touch(struct alarm_history *h, struct alarm_event *e)
@@ -166,11 +166,16 @@ bool alarm_is_of_site(enum alarm_cause cause)
 	       cause == ALARM_NETWORK || cause == ALARM_FENCE_DEVICE;
 }
 
-uint64_t alarm_digest(const struct alarm_history *h, unsigned edition)
+bool alarm_is_new(enum alarm_cause cause)
+{
+	return cause == ALARM_DIRTY;
+}
+
+uint64_t alarm_digest(const struct alarm_history *h, bool without_new)
 {
 	uint64_t sum = 0;
 	for (const struct alarm_event *e = h->event; e < h->event + h->count; e++)
-		if (alarm_cause[e->cause].edition <= edition)
+		if (!without_new || !alarm_is_new(e->cause))
 			sum += XXH3_64bits_withSeed(e->mark, e->marks * sizeof *e->mark,
 						    e->id ^ (uint64_t)e->ended);
 	return sum;

@@ -49,15 +49,12 @@ enum alarm_cause {
 	ALARM_CAUSES
 };
 
-/*
- * The version of the list of causes; 1 is release 0.2.0, and 2 is 0.3.0. A release drops the events
- * of causes from later editions, so it neither judges, sends nor counts them.
- */
+/* The versions of the list of causes in this release, and in the previous one. */
 #define ALARM_EDITION 8
+#define ALARM_PREVIOUS_EDITION 7
 
 struct alarm_cause_names {
 	const char *key, *headline;
-	unsigned edition; /* the edition that has added this cause */
 };
 extern const struct alarm_cause_names alarm_cause[ALARM_CAUSES];
 
@@ -154,10 +151,12 @@ struct alarm_event *alarm_find(struct alarm_history *h, uint64_t id);
 const struct alarm_event *alarm_last(const struct alarm_history *h, enum alarm_cause cause,
 				     const char *unit, const char *host);
 /*
- * Returns a hash of the events whose causes that edition knows. It is equal on both hosts if these
- * events are.
+ * Returns true if the previous release lacks the cause. That release drops such events, so it
+ * neither judges, sends nor counts them.
  */
-uint64_t alarm_digest(const struct alarm_history *h, unsigned edition);
+bool alarm_is_new(enum alarm_cause cause);
+/* Returns a hash of the events. It is equal on both hosts if these events are. */
+uint64_t alarm_digest(const struct alarm_history *h, bool without_new);
 /* Returns true if the cause concerns the whole site, rather than one unit or one host. */
 bool alarm_is_of_site(enum alarm_cause cause);
 

@@ -188,8 +188,6 @@ void alarm_host_report_take(struct alarm_host_report *report, const struct json_
 		vt_text_line(report->vm[i], sizeof report->vm[i],
 			     vt_json_as_text(vt_json_at(vms, i)));
 	report->edition = (unsigned)vt_json_get_number(from, "edition");
-	if (!report->edition)
-		report->edition = backups ? 2 : 1;
 	report->backups = count_of(backups, VT_UNITS_MAX);
 	for (unsigned i = 0; i < report->backups; i++)
 		status_backups_take(&report->backup[i],

@@ -28,10 +28,7 @@ struct alarm_figures {
 enum { ALARM_ROOT, ALARM_VAR, ALARM_BOOT, ALARM_MOUNTS };
 extern const char *const alarm_mount_path[ALARM_MOUNTS];
 
-/*
- * All fields are zero if the path is no separate file system or is read-only, or if the host's
- * release is too old to report it.
- */
+/* All fields are zero if the path is no separate file system or is read-only. */
 struct alarm_mount {
 	uint64_t free_bytes, size_bytes;
 	uint64_t kernel_bytes; /* what one more kernel would take there; 0: it holds none */

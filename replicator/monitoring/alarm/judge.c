@@ -43,8 +43,7 @@ static struct alarm_case case_of(const struct round *r, struct alarm_memory *mem
 
 static bool judges(const struct round *r, enum alarm_cause cause)
 {
-	return r->site->judges ||
-	       (r->site->judges_after && alarm_cause[cause].edition > r->site->judges_after);
+	return r->site->judges || (r->site->judges_new && alarm_is_new(cause));
 }
 
 static void record(struct round *r, struct alarm_case *c)
@@ -286,10 +285,7 @@ static void follow_pause(struct round *r, struct alarm_memory *memory,
 	record(r, &c);
 }
 
-/*
- * Raises an alarm for a restart, in addition to its record, which is all that older releases know.
- * A long outage already has an alarm.
- */
+/* Raises an alarm for a restart, in addition to its record. A long outage already has an alarm. */
 static void raise_restart(struct round *r, struct alarm_case *c)
 {
 	const struct alarm_event *down = alarm_last(r->history, ALARM_DOWN, c->unit->name, NULL);

@@ -30,10 +30,9 @@ struct alarm_site {
 	const struct status_list *list;		   /* means nothing unless report[0]->vmtwind */
 	const struct pacemaker_state *crm;	   /* NULL: Pacemaker does not answer */
 	bool joined, quorate;			   /* vmtwind is in the cluster; that has quorum */
-	bool met; /* the other host has been heard at some time: its release has vmtwin-watch */
-	bool standby[2], maintenance; /* as Pacemaker last reported */
-	bool judges;		      /* else only what happens on this host is recorded */
-	unsigned judges_after; /* causes after this edition are judged in any case; 0: none */
+	bool standby[2], maintenance;		   /* as Pacemaker last reported */
+	bool judges;	 /* else only what happens on this host is recorded */
+	bool judges_new; /* the causes that the other host lacks are judged in any case */
 	uint64_t random;
 };
 

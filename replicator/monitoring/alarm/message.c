@@ -109,8 +109,7 @@ static void keep_within_bounds(struct alarm_message *m, const struct alarm_histo
 static bool may_go(const struct alarm_history *h, const struct alarm_event *e,
 		   const struct alarm_outbox *o, enum alarm_notice notice, int64_t now)
 {
-	return is_due(e, o->message.target, notice) &&
-	       alarm_cause[e->cause].edition > o->only_after &&
+	return is_due(e, o->message.target, notice) && (!o->only_new || alarm_is_new(e->cause)) &&
 	       !(notice == ALARM_NOTICE_ALL_CLEAR && must_wait(h, e, now));
 }
 

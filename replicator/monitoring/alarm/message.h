@@ -51,7 +51,7 @@ struct alarm_failure {
 /* What this host has tried with one target. Large. All zero at first. */
 struct alarm_outbox {
 	struct alarm_message message; /* the one that was due last */
-	unsigned only_after;	      /* the other host sends the causes up to this edition */
+	bool only_new;		      /* the other host sends all causes that it knows */
 	bool way_is_open;	      /* the last attempt has delivered a message that withholds */
 	uint64_t attempts;
 	unsigned failures;

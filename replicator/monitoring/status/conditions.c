@@ -195,10 +195,7 @@ void status_judge_vm(struct status_unit *unit, const struct pacemaker_state *crm
 	all->count = 0;
 	if (v->degraded && add_degraded(all, unit, v))
 		v->state = VT_VM_PAUSED;
-	/*
-	 * The VM's host has an older release, or its vmtwind is away. Its text is passed on
-	 * unchanged.
-	 */
+	/* The vmtwind of the VM's host is away. The agent's text is passed on unchanged. */
 	bool cause_unreported = v->degraded && all->count == 0;
 	if (cause_unreported)
 		add(all, "degraded", v->degraded, "");

@@ -35,17 +35,14 @@ METRIC(bad_sectors, "bad_sectors", "Places that this host's disks could not read
 SHOWN(disk_wait_s)	     /* for so long its disk has not answered */
 NUMBER(uptodate, "uptodate") /* 1 or 0 */
 NUMBER(lease_ms, "lease_ms")
-NUMBER(stop_s, "stop_s")     /* that the guest has left, while a stop is under way */
-NUMBER(vm_runs, "vm-runs")   /* 1 or 0: the VM's QEMU, whoever has started it */
-TEXT(vm_uuid, "vm-uuid")     /* of the domain that runs */
-NUMBER(vm_since, "vm-since") /* when that was started; 0: it does not run */
-/* 1 or 0: the worker has paused the guest. Older workers do not report it. */
-NUMBER(paused, "paused")
-FLAG(uncertain, "uncertain", "1")   /* the other host may have gone on alone */
-FLAG(promises, "promises", "1")	    /* the worker knows promises */
-FLAG(hands_over, "hands_over", "1") /* the worker knows live moves */
-FLAG(judging, "ready-fresh", "0")   /* it has not answered its own request for fresh readiness */
-NUMBER(asked, "ready-asked")	    /* the number of that request */
+NUMBER(stop_s, "stop_s")	  /* that the guest has left, while a stop is under way */
+NUMBER(vm_runs, "vm-runs")	  /* 1 or 0: the VM's QEMU, whoever has started it */
+TEXT(vm_uuid, "vm-uuid")	  /* of the domain that runs */
+NUMBER(vm_since, "vm-since")	  /* when that was started; 0: it does not run */
+NUMBER(paused, "paused")	  /* 1 or 0: the worker has paused the guest */
+FLAG(uncertain, "uncertain", "1") /* the other host may have gone on alone */
+FLAG(judging, "ready-fresh", "0") /* it has not answered its own request for fresh readiness */
+NUMBER(asked, "ready-asked")	  /* the number of that request */
 /* the number of the other host's request, once it is answered */
 NUMBER(answered, "ready-answered")
 

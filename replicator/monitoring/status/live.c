@@ -11,10 +11,7 @@ enum status_live status_live(const struct status_unit *unit, char why[STATUS_LIV
 	why[0] = '\0';
 	if (from->uptodate != 1 || to->uptodate != 1)
 		return STATUS_LIVE_UNKNOWN;
-	if (!from->hands_over || !to->hands_over)
-		snprintf(why, STATUS_LIVE_TEXT, "the unit's worker on %s is of an older release",
-			 (from->hands_over ? to : from)->name);
-	else if (vm->obstacle[0])
+	if (vm->obstacle[0])
 		snprintf(why, STATUS_LIVE_TEXT, "%s", vm->obstacle);
 	else if (!status_is_primary(from) || !vm->cpu[0] || !to->ready.live.cpu[0])
 		return STATUS_LIVE_UNKNOWN;

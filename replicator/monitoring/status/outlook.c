@@ -77,8 +77,7 @@ static void put_takeover(FILE *out, const struct status_unit *unit, const struct
 	} else if (left->colour != VT_GREEN || left->ready.state == VT_READY_UNREPORTED) {
 		fprintf(out, "it is not certain that %s starts on %s, which %s", unit->name,
 			left->name,
-			left->colour != VT_GREEN ? "is not green"
-						 : "has a release that does not check");
+			left->colour != VT_GREEN ? "is not green" : "has not been checked yet");
 	} else if (unit->vm.state == VT_VM_OFF) {
 		fprintf(out, "%s stays off, and %s has its data", unit->name, left->name);
 	} else {

@@ -47,7 +47,7 @@ static void tick(struct watch *w)
 	w->site.judges = w->peer.speaks &&
 			 alarm_should_judge(w->site.report[0], w->site.report[1]) &&
 			 !vt_site_goes_down();
-	w->site.judges_after = w->peer.speaks ? watch_peer_edition(w) : 0;
+	w->site.judges_new = w->peer.speaks && watch_peer_lacks_new_causes(w);
 	alarm_judge(&w->judge, &w->site, &w->history);
 	watch_post(w);
 	watch_peer_send_updates(w);

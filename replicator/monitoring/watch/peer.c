@@ -14,6 +14,7 @@
 #include <xxhash.h>
 
 #include "base/text/json_read.h"
+#include "base/version.h"
 
 #define GROUP "vmtwin-watch"
 #define EVENTS_AT_ONCE 16
@@ -30,9 +31,25 @@ static void lose_peer(struct watch *w)
 	w->changed = true;
 }
 
+/* The work cannot be divided with such a host, so this one judges and sends everything. */
+static void refuse(struct watch *w, uint64_t sender)
+{
+	if (w->peer.refused != sender)
+		vt_log(VT_WARN, NULL,
+		       "vmtwin-watch on %s is older than release " VT_PREVIOUS_VERSION
+		       ", so its reports are ignored, and alerts may come twice; upgrade vmtwin "
+		       "there",
+		       w->site.host[1]);
+	w->peer.refused = sender;
+}
+
 static void take_report(struct watch *w, uint64_t sender, const struct json_object *report)
 {
 	struct watch_peer *p = &w->peer;
+	if (vt_json_get_number(report, "edition") < ALARM_PREVIOUS_EDITION) {
+		refuse(w, sender);
+		return;
+	}
 	if (p->member != sender) {
 		p->member = sender;
 		p->met_s = w->site.clock_s;
@@ -43,7 +60,6 @@ static void take_report(struct watch *w, uint64_t sender, const struct json_obje
 	p->heard_s = w->site.clock_s;
 	alarm_host_report_take(&w->report[1], report);
 	w->site.report[1] = &w->report[1];
-	w->site.met = true;
 }
 
 static void on_message(void *ctx, uint64_t sender, const void *data, size_t len)
@@ -82,14 +98,14 @@ static void leave(struct watch *w)
 	w->peer.cpg = NULL;
 }
 
-unsigned watch_peer_edition(const struct watch *w)
+bool watch_peer_lacks_new_causes(const struct watch *w)
 {
-	return w->site.report[1] ? w->report[1].edition : ALARM_EDITION;
+	return w->site.report[1] && w->report[1].edition < ALARM_EDITION;
 }
 
 static uint64_t common_digest(const struct watch *w)
 {
-	return alarm_digest(&w->history, watch_peer_edition(w));
+	return alarm_digest(&w->history, watch_peer_lacks_new_causes(w));
 }
 
 static void compare_histories(struct watch *w)

@@ -77,12 +77,10 @@ static bool start_message(struct watch *w, unsigned i, struct vt_fail *fail)
 	const struct vt_target *target = &p->conf.target[i];
 	struct alarm_moment at = {w->site.now, w->site.clock_s,
 				  .repeats = w->site.clock_s >= c->next_s};
-	c->outbox.only_after = alarm_should_send(w->site.report[0], w->site.report[1], target->id)
-				   ? 0
-				   : watch_peer_edition(w);
+	c->outbox.only_new = !alarm_should_send(w->site.report[0], w->site.report[1], target->id);
 	if (!w->peer.speaks || w->site.clock_s < c->quiet_s ||
 	    alarm_takeover_in_progress(&w->judge, &w->site) ||
-	    c->outbox.only_after >= ALARM_EDITION ||
+	    (c->outbox.only_new && !watch_peer_lacks_new_causes(w)) ||
 	    !alarm_message_select_next(&c->outbox, &w->history, target->id, at))
 		return false;
 	struct json_object *message =

@@ -44,6 +44,7 @@ struct watch_observer {
 struct watch_peer {
 	struct vt_cpg *cpg; /* NULL: corosync does not run */
 	uint64_t member;    /* 0: the other host is not heard */
+	uint64_t refused;   /* the last member that was too old */
 	int64_t joined_s, met_s, heard_s;
 	bool synced;	    /* our histories have been equal since we met */
 	bool speaks;	    /* this host may judge and send */
@@ -127,8 +128,8 @@ void watch_peer_follow(struct watch *w);
 void watch_peer_send_updates(struct watch *w);
 /* Receives the other host's messages until end_ns (CLOCK_BOOTTIME); with 0 it does not wait. */
 void watch_peer_listen(struct watch *w, uint64_t end_ns);
-/* Returns the other host's edition of the causes, or ALARM_EDITION if that host is not heard. */
-unsigned watch_peer_edition(const struct watch *w);
+/* Returns true if the other host is heard, and has the previous release (alarm_is_new()). */
+bool watch_peer_lacks_new_causes(const struct watch *w);
 
 /*
  * Adds the state of backups and drills to the units and to this host's report, and stores the other

@@ -116,13 +116,8 @@ struct core_event {
 			bool own;
 			uint64_t sender; /* the sending master */
 			struct core_msg msg;
-		} msg;			      /* MSG, LINK_MSG (own and sender unused) */
-		uint64_t sent_ns;	      /* PROOF */
-		struct {		      /* LINK_UP: the peer's release knows ... */
-			bool peer_promises;   /* ASK and PROMISE */
-			bool peer_modes;      /* CORE_MODE_CHANGED */
-			bool peer_hands_over; /* MOVE, WANT, GIVE and REFUSE */
-		};
+		} msg;		  /* MSG, LINK_MSG (own and sender unused) */
+		uint64_t sent_ns; /* PROOF */
 		struct {
 			uint64_t read_ns, record;
 			bool known, pending;
@@ -323,13 +318,10 @@ struct core_state {
 	uint64_t lease_end_ns;
 
 	/* The lease from the peer (promise.c). */
-	bool peer_promises;
-	bool peer_modes;		   /* the peer knows CORE_MODE_CHANGED (mode.c) */
 	uint64_t asked_ns, promise_end_ns; /* primary */
 	/* secondary: it does not continue alone before this time, whatever the evidence */
 	uint64_t promised_until_ns;
 
-	bool peer_hands_over;
 	struct core_move move;
 
 	/* Evidence about the incarnation of the pairing. */

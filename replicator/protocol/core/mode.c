@@ -19,8 +19,7 @@
 
 /*
  * Converts the mode in a message. PAIR and ERA carry the mode of the sender's unit file, PAIRED and
- * ERA_OK the agreed one. A release that knows only sync sends 0, and an unknown mode counts as
- * sync.
+ * ERA_OK the agreed one. An unknown mode counts as sync.
  */
 static enum vt_mode known(uint64_t mode)
 {
@@ -29,7 +28,7 @@ static enum vt_mode known(uint64_t mode)
 
 static enum vt_mode stricter(const struct core_state *s, uint64_t theirs)
 {
-	/* An older release never asks for flush, and would read that answer as sync. */
+	/* Mode flush is neither stricter nor weaker than semi or async, so it needs both files. */
 	if ((known(theirs) == VT_FLUSH) != (s->config.mode == VT_FLUSH))
 		return VT_SYNC;
 	return known(theirs) < s->config.mode ? known(theirs) : s->config.mode;
@@ -285,8 +284,7 @@ void mode_advance(struct step *x)
 		return;
 	if (s->role == CORE_PRIMARY) {
 		ask(x);
-	} else if (s->role == CORE_SECONDARY && s->peer_modes) {
-		/* An older release would read this as a refusal, and knows only sync anyway. */
+	} else if (s->role == CORE_SECONDARY) {
 		s->mode_asked = true;
 		act_link_msg(x, CORE_MSG_ERA_NO);
 		x->out->action[x->out->count - 1].u.msg.request = CORE_MODE_CHANGED;

@@ -73,7 +73,7 @@ static enum core_reason obstacle(const struct step *x)
 		return CORE_REASON_MOVE_NO_WRITER;
 	if (!is_healthy(s))
 		return CORE_REASON_MOVE_APART;
-	return s->peer_hands_over ? CORE_REASON_NONE : CORE_REASON_MOVE_OLD_PEER;
+	return CORE_REASON_NONE;
 }
 
 void move_on_request(struct step *x)
@@ -211,7 +211,7 @@ void move_on_role_request(struct step *x)
 	move_end(x);
 	s->move.unannounced = own;
 	s->move.from_here = false;
-	if (promote && connected(s) && s->peer_hands_over)
+	if (promote && connected(s))
 		send_move_msg(x, CORE_MSG_WANT, 0);
 }
 

@@ -68,7 +68,7 @@ struct core_msg {
 	 * ASK. In MOVE, WANT, GIVE and REFUSE it is the id of the move.
 	 *
 	 * In PAIR and ERA it is the mode in the sender's unit file, and in PAIRED and ERA_OK the
-	 * agreed mode. Both are 0 in releases that know only sync.
+	 * agreed mode.
 	 */
 	uint64_t request;
 	union {

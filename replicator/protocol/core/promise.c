@@ -68,8 +68,7 @@ void promise_advance(struct step *x)
 	struct core_state *s = x->s;
 	bool writes = (s->role == CORE_PRIMARY || s->role == CORE_DEMOTING) && !s->failed;
 	uint64_t half_ns = s->d.lease_ms / 2 * VT_NS_PER_MS;
-	if (!writes || s->phase != CORE_INSYNC || !s->link_up || !s->peer_promises ||
-	    x->now + half_ns < s->lease_end_ns)
+	if (!writes || s->phase != CORE_INSYNC || !s->link_up || x->now + half_ns < s->lease_end_ns)
 		return;
 	if (s->asked_ns && x->now - s->asked_ns < CORE_ASK_MS * VT_NS_PER_MS)
 		return;

@@ -106,18 +106,14 @@
 		     "they are missing in this copy")                                              \
 	X(TAIL_HERE, "this host acknowledged writes that %P did not have when it went on "         \
 		     "alone (mode async); they are no longer in the unit's data")                  \
-	X(MODE_STRICTER,                                                                           \
-	  "%P has not agreed to mode = semi yet, so the unit works in mode sync. "                 \
-	  "If that lasts, run `vmtwin mode UNIT semi` there; a release that does not "             \
-	  "know this mode must be upgraded first")                                                 \
+	X(MODE_STRICTER, "%P has not agreed to mode = semi yet, so the unit works in mode sync. "  \
+			 "If that lasts, run `vmtwin mode UNIT semi` there")                       \
 	X(MODE_NOT_ASYNC,                                                                          \
 	  "%P has not agreed to mode = async yet, so the unit works in a stricter mode. "          \
-	  "If that lasts, run `vmtwin mode UNIT async` there; a release that does not "            \
-	  "know this mode must be upgraded first")                                                 \
+	  "If that lasts, run `vmtwin mode UNIT async` there")                                     \
 	X(MODE_NOT_FLUSH,                                                                          \
 	  "%P has not agreed to mode = flush yet, so the unit works in mode sync. "                \
-	  "If that lasts, run `vmtwin mode UNIT flush` there; a release that does not "            \
-	  "know this mode must be upgraded first")                                                 \
+	  "If that lasts, run `vmtwin mode UNIT flush` there")                                     \
 	X(LACKS_WRITE,                                                                             \
 	  "this host could not write what it had already acknowledged to %P (mode semi), "         \
 	  "so its copy is incomplete; the log names the cause. It is copied from %P again. "       \
@@ -147,7 +143,6 @@
 		      "everything and repairs it")                                                 \
 	X(MOVE_NO_WRITER, "the VM has no file of the unit open for writing on this host")          \
 	X(MOVE_APART, "the copy on %P is not up to date, or the data link is down")                \
-	X(MOVE_OLD_PEER, "the unit's worker on %P is of an older release")                         \
 	X(MOVE_OVER, "the data link was lost meanwhile, or %P has given the move up")
 
 enum core_reason {

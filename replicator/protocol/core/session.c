@@ -112,9 +112,6 @@ void session_on_link_up(struct step *x)
 {
 	struct core_state *s = x->s;
 	s->link_up = true;
-	s->peer_promises = x->e->u.peer_promises;
-	s->peer_modes = x->e->u.peer_modes;
-	s->peer_hands_over = x->e->u.peer_hands_over;
 	if (s->phase == CORE_LOST || (s->phase == CORE_LINKING && s->resuming)) {
 		act_link_msg(x, CORE_MSG_RESUME);
 		x->out->action[x->out->count - 1].u.msg.request =

@@ -12,8 +12,8 @@
  * live move. Not thread-safe.
  *
  * Returns the reply's rc, which is 0 on success, or a negative errno if there is no reply:
- * -ECONNREFUSED if no worker runs or its release takes no such requests, and -ETIMEDOUT if it does
- * not answer within limit_ms. Every error comes with a message in `fail`.
+ * -ECONNREFUSED if no worker runs, and -ETIMEDOUT if it does not answer within limit_ms. Every
+ * error comes with a message in `fail`.
  */
 int worker_ask(const char *unit, const char *cmd, int limit_ms, struct vt_kv *reply,
 	       struct vt_fail *fail);

@@ -10,8 +10,9 @@
 
 #include "base/paths.h"
 #include "base/os/peer.h"
-#include "protocol/ipc/client_int.h"
 #include "protocol/wire/ctl.h"
+
+#define PAUSE_MS 20 /* between tries while the server's queue is full */
 
 static int explain(struct vt_fail *fail, int rc, int timeout_ms, const struct ucred *who)
 {
@@ -44,7 +45,8 @@ static int explain(struct vt_fail *fail, int rc, int timeout_ms, const struct uc
 	}
 }
 
-int vt_ctl_connect_error(int err)
+/* Returns a negative errno. All that mean an absent or vanished server become -ECONNREFUSED. */
+static int connect_error(int err)
 {
 	switch (err) {
 	case ENOENT:
@@ -56,8 +58,6 @@ int vt_ctl_connect_error(int err)
 		return -ECONNREFUSED;
 	case EPERM:
 		return -EACCES;
-	case 0:
-		return -EIO;
 	default:
 		return -err;
 	}
@@ -77,12 +77,12 @@ static int connect_limited(uint64_t deadline_ns)
 	while (connect(fd, (const struct sockaddr *)&at, sizeof at) != 0) {
 		int left = vt_ms_until(deadline_ns), err = errno;
 		if (err == EAGAIN && left > 0) {
-			poll(NULL, 0, left < VT_CTL_PAUSE_MS ? left : VT_CTL_PAUSE_MS);
+			poll(NULL, 0, left < PAUSE_MS ? left : PAUSE_MS);
 		} else if (err != EINTR) {
 			close(fd);
 			if (err == EAGAIN)
 				return -ETIMEDOUT;
-			return vt_ctl_connect_error(err);
+			return connect_error(err);
 		}
 	}
 	return fd;
@@ -95,7 +95,7 @@ static ssize_t exchange(int fd, void *msg, size_t len, size_t cap, uint64_t dead
 {
 	struct pollfd p = {.fd = fd, .events = POLLIN};
 	if (send(fd, msg, len, MSG_NOSIGNAL) < 0)
-		return vt_ctl_connect_error(errno);
+		return connect_error(errno);
 	for (;;) {
 		int left = vt_ms_until(deadline_ns);
 		int n = poll(&p, 1, left);
@@ -108,7 +108,7 @@ static ssize_t exchange(int fd, void *msg, size_t len, size_t cap, uint64_t dead
 	}
 	ssize_t n = recv(fd, msg, cap, 0);
 	if (n <= 0)
-		return vt_ctl_connect_error(n < 0 ? errno : ECONNRESET);
+		return connect_error(n < 0 ? errno : ECONNRESET);
 	return n;
 }
 
@@ -124,9 +124,7 @@ int vt_ctl_call(const struct vt_kv *request, struct vt_kv *reply, int timeout_ms
 		return explain(fail, (int)len, timeout_ms, &who);
 	int fd = connect_limited(deadline_ns);
 	ssize_t n = fd;
-	if (fd == -ECONNREFUSED)
-		n = vt_ctl_old_exchange(msg, (size_t)len, sizeof msg, deadline_ns, &who);
-	else if (fd >= 0 && !vt_peer_is_root(fd, &who))
+	if (fd >= 0 && !vt_peer_is_root(fd, &who))
 		n = -EKEYREJECTED;
 	else if (fd >= 0)
 		n = exchange(fd, msg, (size_t)len, sizeof msg, deadline_ns);

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-#include "protocol/ipc/server_int.h"
+#include "protocol/ipc/server.h"
 
 #include <errno.h>
 #include <poll.h>
+#include <qb/qbloop.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -18,6 +19,22 @@
 #define CONNS_MAX 512 /* further clients wait until a connection ends */
 #define BACKLOG 128
 #define IDLE_MS 5000 /* for a request to come, and for the client to go after its answer */
+
+struct vt_ipcs {
+	const struct vt_ipcs_ops *ops;
+	void *ctx;
+	int listen_fd;
+	char path[108];
+	unsigned count;
+	struct vt_ipcs_conn *conns;
+};
+
+struct vt_ipcs_conn {
+	struct vt_ipcs *ipcs;
+	int fd;
+	qb_loop_timer_handle idle; /* runs while no request is being answered */
+	struct vt_ipcs_conn *next;
+};
 
 /* Wherever libqb's functions take a loop, NULL means its default loop, the first one created. */
 
@@ -63,7 +80,7 @@ static void wait_for_client(struct vt_ipcs_conn *conn)
 				  &conn->idle);
 }
 
-void vt_ipcs_request(struct vt_ipcs_conn *conn, const void *msg, size_t len)
+static void take_request(struct vt_ipcs_conn *conn, const void *msg, size_t len)
 {
 	struct vt_ipcs *ipcs = conn->ipcs;
 	struct vt_kv kv;
@@ -94,7 +111,7 @@ static int32_t on_packet(int32_t fd, int32_t revents, void *data)
 	if (conn->idle)
 		qb_loop_timer_del(NULL, conn->idle);
 	conn->idle = 0;
-	vt_ipcs_request(conn, msg, (size_t)n <= sizeof msg ? (size_t)n : 0);
+	take_request(conn, msg, (size_t)n <= sizeof msg ? (size_t)n : 0);
 	return 0;
 }
 
@@ -173,21 +190,11 @@ int vt_ipcs_open(struct vt_ipcs **out, const char *run_dir, const struct vt_ipcs
 		return vt_fail(fail, -ENOMEM, "out of memory");
 	ipcs->ops = ops;
 	ipcs->ctx = ctx;
-	ipcs->listen_fd = -1;
-	int rc = 0;
-	if (run_dir)
-		rc = listen_at(ipcs, run_dir, fail);
+	int rc = listen_at(ipcs, run_dir, fail);
 	if (rc < 0) {
 		free(ipcs);
 		return rc;
 	}
-	rc = vt_ipcs_old_open(ipcs);
-	if (rc < 0)
-		vt_log(VT_WARN, NULL,
-		       "agents and commands of older releases can't reach this vmtwind, since "
-		       "their socket's name, @%s, can't be had: %s; those of this release need it "
-		       "not",
-		       VT_IPC_NAME, strerror(-rc));
 	*out = ipcs;
 	return 0;
 }
@@ -200,13 +207,9 @@ void vt_ipcs_close(struct vt_ipcs *ipcs)
 		next = conn->next;
 		end_conn(conn);
 	}
-	if (ipcs->listen_fd >= 0) {
-		qb_loop_poll_del(NULL, ipcs->listen_fd);
-		close(ipcs->listen_fd);
-		unlink(ipcs->path);
-	}
-	if (ipcs->old)
-		qb_ipcs_destroy(ipcs->old);
+	qb_loop_poll_del(NULL, ipcs->listen_fd);
+	close(ipcs->listen_fd);
+	unlink(ipcs->path);
 	free(ipcs);
 }
 
@@ -216,10 +219,6 @@ int vt_ipcs_reply(struct vt_ipcs_conn *conn, const struct vt_kv *kv)
 	ssize_t len = vt_ctl_encode_reply(kv, msg, sizeof msg);
 	if (len < 0)
 		return (int)len;
-	if (conn->old) {
-		ssize_t sent = qb_ipcs_response_send(conn->old, msg, (size_t)len);
-		return sent < 0 ? (int)sent : 0;
-	}
 	wait_for_client(conn);
 	if (send(conn->fd, msg, (size_t)len, MSG_NOSIGNAL) < 0)
 		return -errno;

@@ -1,8 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * The server of the control socket VT_RUN_DIR/VT_CTL_SOCKET. It runs on libqb's default loop,
- * accepts only root, and takes one message per packet. Programs of older releases, which do not
- * know this socket, are served at their old address (server_old.c).
+ * accepts only root, and takes one message per packet.
  */
 #ifndef VMTWIN_PROTOCOL_IPC_SERVER_H
 #define VMTWIN_PROTOCOL_IPC_SERVER_H
@@ -21,10 +20,9 @@ struct vt_ipcs_ops {
 };
 
 /*
- * Starts the service. The socket is created in run_dir, which is made accessible to root only. If
- * run_dir is NULL, only older releases are served (for tests). ops and ctx must outlive the
- * service. Returns 0 and sets *out, which the caller closes with vt_ipcs_close(), or a negative
- * errno with a message in `fail`.
+ * Starts the service. The socket is created in run_dir, which is made accessible to root only. ops
+ * and ctx must outlive the service. Returns 0 and sets *out, which the caller closes with
+ * vt_ipcs_close(), or a negative errno with a message in `fail`.
  */
 int vt_ipcs_open(struct vt_ipcs **out, const char *run_dir, const struct vt_ipcs_ops *ops,
 		 void *ctx, struct vt_fail *fail);

@@ -174,6 +174,12 @@ static size_t bytes_after(const struct frame_header *h)
 	return h->codec == PACK_NONE ? h->length : h->packed;
 }
 
+/* TLS protects the payloads, so only that of a hello counts for the checksum. */
+static const void *summed_payload(const struct frame_header *h, const void *payload)
+{
+	return h->type == FRAME_HELLO ? payload : NULL;
+}
+
 static void send_failed(struct link_conn *c, int error)
 {
 	if (error != EPIPE && error != ECONNRESET)
@@ -208,7 +214,7 @@ void link_conn_send(struct link_conn *c, struct frame_header *h, const void *pay
 {
 	const uint8_t *from = payload;
 	uint8_t header[FRAME_HEADER_SIZE];
-	frame_encode(h, c->sealed ? NULL : payload, header);
+	frame_encode(h, summed_payload(h, payload), header);
 	tls_write(&c->tls, header, sizeof header);
 	for (size_t left = bytes_after(h); left > 0;) {
 		size_t room = SEND_PIECE - c->tls.staged; /* ends with a full record */
@@ -327,7 +333,7 @@ static int deliver(struct link_conn *c)
 	struct pool_buf *payload = c->payload;
 	const void *bytes = c->dest;
 	struct frame_header h = c->h;
-	if (frame_verify(&h, c->header, c->sealed ? NULL : bytes) < 0) {
+	if (frame_verify(&h, c->header, summed_payload(&h, bytes)) < 0) {
 		link_conn_fail(c,
 			       "checksum of a frame from the peer at %s is wrong (type %u, "
 			       "sequence %llu): its memory or this host's may be faulty",

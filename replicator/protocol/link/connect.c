@@ -11,6 +11,8 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "base/version.h"
+
 #define BACKLOG 16
 /* The kernel takes down the ring of a killed process, and with it the listening socket, a moment
  * after the process. */
@@ -392,10 +394,24 @@ void link_handshake_failed(struct link_conn *c)
 		    gnutls_strerror(error));
 }
 
+static void note_too_old(struct link_conn *c)
+{
+	link_notice(c->link, LINK_NOTE_VERSION, VT_WARN,
+		    "refused: the worker at %s is older than release " VT_PREVIOUS_VERSION
+		    ": upgrade vmtwin there, and restart the unit on that host",
+		    c->who);
+}
+
 int link_send_hello(struct link_conn *c)
 {
 	uint8_t payload[HELLO_MAX];
 	const struct link *link = c->link;
+	/* It would accept the hello, lose its link at once, and pair again without a pause. */
+	if (link->too_old && link->too_old == link->peer) {
+		note_too_old(c);
+		link_conn_fail(c, "the peer at %s was refused", c->who);
+		return -EPROTO;
+	}
 	struct hello hello = {
 	    .version = FRAME_VERSION,
 	    .pairing = link->pairing,
@@ -408,9 +424,9 @@ int link_send_hello(struct link_conn *c)
 	if (len < 0)
 		return len;
 	struct frame_header h = {.type = FRAME_HELLO,
+				 .flags = FRAME_HELLO_FLAGS | (c->spare ? FRAME_SPARE : 0),
 				 .length = (uint32_t)len,
-				 .offset = FRAME_HEALS};
-	h.flags = link->abilities | (c->spare ? FRAME_SPARE : 0);
+				 .offset = FRAME_HELLO_OFFSET};
 	/*
 	 * A network that loses large packets lets the handshake pass, and would then hold every
 	 * write. So the hello is padded to fill some large packets. The bytes before it are sent
@@ -422,6 +438,12 @@ int link_send_hello(struct link_conn *c)
 	link_conn_send(c, &h, payload);
 	tls_flush_full(&c->tls);
 	return 0;
+}
+
+static bool has_all_abilities(const struct frame_header *hello)
+{
+	return (hello->flags & FRAME_HELLO_FLAGS) == FRAME_HELLO_FLAGS &&
+	       (hello->offset & FRAME_HELLO_OFFSET) == FRAME_HELLO_OFFSET;
 }
 
 /* Returns true if the hello is from our peer and of our pairing. The peer checks ours likewise. */
@@ -442,6 +464,11 @@ static bool hello_ok(struct link_conn *c)
 			    "refused: the peer at %s sent a hello that can't be read: install the "
 			    "same release of vmtwin on both hosts",
 			    c->who);
+		return false;
+	}
+	if (!has_all_abilities(&c->h)) {
+		link->too_old = hello.self;
+		note_too_old(c);
 		return false;
 	}
 	if (memcmp(hello.unit_id, link->config.unit_id, 16) != 0 ||
@@ -470,14 +497,6 @@ void link_on_hello(struct link_conn *c)
 		link_conn_fail(c, "hello of the peer at %s was refused", c->who);
 		return;
 	}
-	c->peer_moves = c->h.flags & FRAME_CAN_MOVE;
-	c->peer_promises = c->h.flags & FRAME_PROMISES;
-	c->peer_compares = c->h.flags & FRAME_COMPARES;
-	c->peer_hands_over = c->h.flags & FRAME_HANDS_OVER;
-	c->peer_unpacks = c->h.flags & FRAME_UNPACKS;
-	c->peer_logs = c->h.flags & FRAME_LOGS;
-	c->peer_heals = c->h.offset & FRAME_HEALS;
-	c->sealed = c->h.flags & link->abilities & FRAME_SEALED;
 	if (!link->config.connector)
 		c->spare = c->h.flags & FRAME_SPARE;
 	if (c->spare) {

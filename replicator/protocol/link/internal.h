@@ -96,13 +96,6 @@ struct link_conn {
 	bool starved; /* no buffer: nothing is received until the pool has one */
 	bool refused; /* the reason for refusing it has been logged */
 	/* moving (move.c) */
-	bool peer_moves;    /* the peer's hello had FRAME_CAN_MOVE */
-	bool peer_promises; /* ... FRAME_PROMISES */
-	bool peer_compares; /* ... FRAME_COMPARES */
-	bool peer_logs;	    /* ... FRAME_LOGS */
-	bool peer_heals;    /* ... FRAME_HEALS */
-	bool peer_hands_over, peer_unpacks;
-	bool sealed;  /* both hellos had FRAME_SEALED */
 	bool spare;   /* made to take over from the connection in use */
 	bool held;    /* only pings are read: the old connection's frames come first */
 	bool stopped; /* a frame waits for that, and nothing is received */
@@ -145,8 +138,8 @@ struct link {
 	struct link_outbox outbox;
 	struct neighbours neighbours;
 	bool enabled, closing;
-	uint8_t abilities; /* flags of our hello */
 	uint64_t pairing, self, peer;
+	uint64_t too_old; /* the incarnation of a peer that lacks an ability; 0: none */
 	uint64_t enabled_ns, serial;
 	unsigned try_ring;	 /* connector: the ring whose turn it is */
 	struct link_conn *conns; /* newest first, dead ones too */

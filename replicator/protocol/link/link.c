@@ -123,9 +123,6 @@ int link_open(struct link **out, struct ring *ring, struct pool *pool,
 	link->ring_probe.fire = link_probe_better_ring;
 	link->ring_probe_ns = LINK_RING_PROBE_NS;
 	link->good_ns = link->good_first_ns = LINK_GOOD_NS;
-	link->abilities = FRAME_CAN_MOVE | FRAME_PROMISES | FRAME_SEALED | FRAME_HANDS_OVER |
-			  FRAME_UNPACKS | (config->compares ? FRAME_COMPARES : 0) |
-			  (config->logs ? FRAME_LOGS : 0);
 	link->ring = ring;
 	link->pool = pool;
 	link->config = *config;
@@ -215,36 +212,6 @@ void link_set_packing(struct link *link, bool packs)
 bool link_is_up(const struct link *link)
 {
 	return link->up != NULL;
-}
-
-bool link_peer_promises(const struct link *link)
-{
-	return link->up && link->up->peer_promises;
-}
-
-bool link_peer_compares(const struct link *link)
-{
-	return link->up && link->up->peer_compares;
-}
-
-bool link_peer_hands_over(const struct link *link)
-{
-	return link->up && link->up->peer_hands_over;
-}
-
-bool link_peer_unpacks(const struct link *link)
-{
-	return link->up && link->up->peer_unpacks;
-}
-
-bool link_peer_heals(const struct link *link)
-{
-	return link->up && link->up->peer_heals;
-}
-
-bool link_peer_logs(const struct link *link)
-{
-	return link->up && link->up->peer_logs;
 }
 
 void link_send(struct link *link, const struct frame_header *h, const void *payload)

@@ -35,9 +35,7 @@ struct link_config {
 	bool connector;				   /* true: we connect; false: we listen */
 	/* silence after which the link is down; pings go at a fifth of it */
 	uint32_t timeout_ms;
-	bool compares; /* the owner answers FRAME_CHECK; announced to the peer */
-	bool packs;    /* see link_set_packing */
-	bool logs;     /* the owner keeps an activity log; announced to the peer */
+	bool packs; /* see link_set_packing */
 	/*
 	 * A file shared by this host's links, so that bulk transfers yield to commits. The string
 	 * is not copied. May be NULL.
@@ -105,20 +103,6 @@ void link_disable(struct link *link);
 void link_set_packing(struct link *link, bool packs);
 /* Returns true if a connection has completed its handshake, and has not failed since. */
 bool link_is_up(const struct link *link);
-/* Returns true if the link is up and the peer's core knows ASK and PROMISE (core/msg.h). */
-bool link_peer_promises(const struct link *link);
-/* Returns true if the link is up and the peer answers FRAME_CHECK. */
-bool link_peer_compares(const struct link *link);
-/* Returns true if the link is up and the peer's core knows the messages of a live move. */
-bool link_peer_hands_over(const struct link *link);
-/* Returns true if the link is up and the peer accepts packed payloads (FRAME_UNPACKS). */
-bool link_peer_unpacks(const struct link *link);
-/*
- * Returns true if the link is up and the peer answers FRAME_FETCH and COMPARE_KEEP (FRAME_HEALS).
- */
-bool link_peer_heals(const struct link *link);
-/* Returns true if the link is up and the peer keeps an activity log (FRAME_LOGS). */
-bool link_peer_logs(const struct link *link);
 /*
  * Queues a frame, which is sent when the loop becomes idle at the latest. Header and payload are
  * copied, so the caller may reuse them at once. Does nothing if the link is not up.

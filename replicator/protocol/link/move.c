@@ -66,7 +66,7 @@ void link_probe_better_ring(struct ring_timer *timer)
 {
 	struct link *link = (struct link *)((char *)timer - offsetof(struct link, ring_probe));
 	ring_timer_arm(link->ring, timer, vt_boottime_ns() + link->ring_probe_ns);
-	if (!link->up || !link->up->peer_moves || link->spare || link->leaving)
+	if (!link->up || link->spare || link->leaving)
 		return;
 	for (const struct link_conn *c = link->conns; c; c = c->next)
 		if (c->state < CONN_SPARE)

@@ -25,7 +25,7 @@ static bool is_bulk(const struct frame_header *h)
 
 static bool may_pack(const struct link_conn *c, const struct frame_header *h)
 {
-	return is_bulk(h) && c->link->config.packs && c->peer_unpacks && c->sealed;
+	return is_bulk(h) && c->link->config.packs;
 }
 
 static enum pack_codec choose(struct link_conn *c, const struct frame_header *h,

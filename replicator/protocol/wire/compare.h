@@ -25,12 +25,6 @@ enum compare_kind {
 	 * once all are listed.
 	 */
 	COMPARE_LIST,
-
-	/*
-	 * The following kinds are only for a target whose answers to COMPARE_NAMES have the value
-	 * COMPARE_RECORDS.
-	 */
-
 	/*
 	 * value is an enum compare_state. The answer means that it is on the disk, or is -EAGAIN if
 	 * the source must ask again.
@@ -42,14 +36,14 @@ enum compare_kind {
 	 */
 	COMPARE_ASIDE,
 	/*
-	 * Saves the bytes that a repair replaces; only for a target that has announced FRAME_HEALS.
-	 * value is a number, which the answer repeats. rest holds the name of the run, a struct
-	 * compare_repair, and those bytes.
+	 * Saves the bytes that a repair replaces. value is a number, which the answer repeats.
+	 * rest holds the name of the run, a struct compare_repair, and those bytes.
 	 */
 	COMPARE_KEEP,
 	COMPARE_KINDS
 };
 
+/* The value of each answer to COMPARE_NAMES. Without it, release 0.5.0 would report no flaw. */
 enum { COMPARE_RECORDS = 1 };
 enum compare_state { COMPARE_FLAWED = 1, COMPARE_REPAIRED };
 

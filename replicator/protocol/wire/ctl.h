@@ -12,7 +12,7 @@
 
 #include "base/data/kv.h"
 
-/* Bytes of a message, header included; qb_ipcs_enforce_buffer_size. */
+/* Bytes of a message, header included. */
 #define VT_CTL_MSG_MAX 16384
 #define VT_CTL_MSG_ID 1 /* the only message id */
 

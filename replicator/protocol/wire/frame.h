@@ -2,8 +2,8 @@
 /*
  * The data link's frames: a header of FRAME_HEADER_SIZE bytes, then `length` bytes of payload. From
  * the buffer that was written locally to the buffer that the peer writes (S3), they are protected
- * by the authentication of TLS and by a checksum. That covers the header, and for older releases
- * the payload as well. See docs/internals/PROTOCOL.md.
+ * by the authentication of TLS and by a checksum. That covers the header, and in a hello the
+ * payload as well. See docs/internals/PROTOCOL.md.
  */
 #ifndef VMTWIN_PROTOCOL_WIRE_FRAME_H
 #define VMTWIN_PROTOCOL_WIRE_FRAME_H
@@ -38,7 +38,7 @@ enum frame_type {
 	FRAME_NEED, /* target -> source: grains that differ; no sequence number */
 	/*
 	 * Verification (wire/compare.h): a question in the order of the stream, and its answer.
-	 * They have no sequence numbers, and go only to a peer that has announced FRAME_COMPARES.
+	 * They have no sequence numbers.
 	 */
 	FRAME_CHECK,
 	FRAME_FOUND,
@@ -50,35 +50,26 @@ enum frame_type {
 	FRAME_DIRTY,
 	/*
 	 * Either host asks for the block at file and offset, which it cannot read. The answer
-	 * repeats these and seq, which is not a sequence number of the stream. Only for a peer that
-	 * has announced FRAME_HEALS.
+	 * repeats these and seq, which is not a sequence number of the stream.
 	 */
 	FRAME_FETCH,
 	FRAME_BLOCK,
 	FRAME_TYPES
 };
 
-/* flags of FRAME_HELLO: */
-#define FRAME_CAN_MOVE 1 /* the sender understands FRAME_SPARE and FRAME_LAST */
-#define FRAME_SPARE 2	 /* this connection is to take over from the one in use */
-#define FRAME_PROMISES 4 /* the sender's core knows ASK and PROMISE */
-#define FRAME_COMPARES 8 /* the sender answers FRAME_CHECK */
-#define FRAME_SEALED 16	 /* the sender leaves payloads to TLS: checksums cover headers only */
-/* The sender keeps an activity log, and knows the offsets of FRAME_FLUSH that are defined below. */
-#define FRAME_LOGS 32
-#define FRAME_HANDS_OVER 64 /* the sender's core knows MOVE, WANT, GIVE and REFUSE */
-#define FRAME_UNPACKS 128   /* the sender takes packed payloads, and FRAME_RENAMES */
-/* offset of FRAME_HELLO: */
-#define FRAME_HEALS 1 /* the sender answers FRAME_FETCH and COMPARE_KEEP */
+/*
+ * The flags and the offset of FRAME_HELLO have a bit for each ability of its sender. The peer needs
+ * all of these, and refuses a hello that lacks one.
+ */
+#define FRAME_HELLO_FLAGS 0xfd
+#define FRAME_HELLO_OFFSET 1
+#define FRAME_SPARE 2 /* a further flag: this connection is to take over from the one in use */
 /* flags of FRAME_BLOCK, which then has no payload: */
 #define FRAME_UNREADABLE 1 /* the block is unreadable on this host too */
 #define FRAME_NOT_NOW 2	   /* the copies may differ, or memory is short */
 /* offset of FRAME_TREE: */
 #define FRAME_RENAMES 1 /* before all entries: a list of wire/renames.h, or of wire/removals.h */
-/*
- * The flags of FRAME_ZERO are FALLOC_FL_*. This one may be added to FALLOC_FL_KEEP_SIZE, only for a
- * peer that has announced FRAME_COMPARES:
- */
+/* The flags of FRAME_ZERO are FALLOC_FL_*. This one may be added to FALLOC_FL_KEEP_SIZE: */
 #define FRAME_IF_ROOM 0x80 /* the range gets its space only if enough remains for others */
 /* flags of FRAME_DIRTY: */
 #define FRAME_DIRTY_ALL 1 /* this is the last FRAME_DIRTY frame */
@@ -89,8 +80,8 @@ enum frame_type {
 #define FRAME_ASKS_NAMED 1 /* the sender wants FRAME_DIRTY, or sends it */
 #define FRAME_FROM_LOG 2   /* its map of changes was made from the log */
 /*
- * For a peer that has announced FRAME_LOGS, the offset of FRAME_FLUSH may be the id of a
- * checkpoint, which is then complete, so that the log restarts. Or it may be this value:
+ * The offset of FRAME_FLUSH may be the id of a checkpoint, which is then complete, so that the log
+ * restarts. Or it may be this value:
  */
 #define FRAME_MARKS_LOG 1 /* a checkpoint begins with this flush */
 /*
@@ -102,7 +93,7 @@ enum frame_type {
 /*
  * flags of FRAME_WRITE and FRAME_ZERO: the change may have been acknowledged to the guest already.
  * The peer applies it even if the stream ends, or else applies nothing that follows it. Only in
- * mode async, which older releases don't know:
+ * mode async:
  */
 #define FRAME_ACKED_EARLY 0x40
 /* flags of FRAME_PING: */
@@ -116,7 +107,7 @@ struct frame_header {
 	uint64_t file;	   /* session's id of the file, 0 for none */
 	uint64_t offset;   /* bytes */
 	uint64_t checksum; /* XXH3-64 of the header with this field 0, perhaps the payload */
-	/* Only the link uses these two, and only to a peer that has announced FRAME_UNPACKS: */
+	/* Only the link uses these two: */
 	uint8_t codec;	 /* enum pack_codec */
 	uint32_t packed; /* unless that is PACK_NONE: so many bytes follow, fewer than `length` */
 };

@@ -2,7 +2,7 @@
 /*
  * A list of the names whose data was given up through the mount, in its file and in a frame. Each
  * entry is a u64: the XXH3-64 of a path below the unit's directory, with the kind as its seed. A
- * frame has the letter d before them, so an older release takes it for an empty list of renames.
+ * frame has the letter d before them, which tells it from a list of renames.
  */
 #ifndef VMTWIN_PROTOCOL_WIRE_REMOVALS_H
 #define VMTWIN_PROTOCOL_WIRE_REMOVALS_H

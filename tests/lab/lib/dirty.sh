@@ -28,3 +28,19 @@ merge_is_ready() { says 0 "<mirror .*ready='yes'" virsh_on "$1" dumpxml vm1; } #
 
 is_taken_over() { read_back $(($1 + 1)) 300 && becomes_green; } # READS-BEFORE
 begins_commit() { virsh_on "$(vm_host)" blockcommit vm1 vdb --active --shallow --wait; }
+
+# The repair on that host runs SCRIPT, in which $real is the real program. It alone names its image in JSON.
+slow_down() { # HOST SCRIPT
+	on "$1" cp -p /usr/bin/qemu-io /usr/bin/qemu-io.real && on "$1" install /dev/stdin /usr/bin/qemu-io <<-END
+		#!/bin/sh
+		real=/usr/bin/qemu-io.real
+		case \$* in *json:*) $2 ;; esac
+		exec \$real "\$@"
+	END
+}
+speed_up() { on "$1" mv /usr/bin/qemu-io.real /usr/bin/qemu-io; } # HOST
+# QEMU marks the image with its first allocation, which need not change the data: the snapshot stays sound.
+crash_with_dirty_base() {
+	on "$1" bash -c 'kill -STOP "$(</run/libvirt/qemu/vm1.pid)" && touch -r "$1" /tmp/time &&
+		printf "\1" | dd of="$1" bs=1 seek=79 conv=notrunc,fsync status=none && touch -r /tmp/time "$1"' - "$image" && qemu_dies "$1"
+}

@@ -45,7 +45,7 @@ keeps_running() {
 	[ "$failed" = "$(failures)" ] || { failures; return 1; }
 }
 
-configure_as_released() {
+configure_without_live_moves() {
 	on host1 bash -ec 'cd /run; cibadmin --query >cib.xml; cp cib.xml before.xml
 		CIB_file=cib.xml cibadmin --delete-all --force --xpath "//rsc_order[contains(@id, \"vm1-mirror-clone\")] | //op[starts-with(@id, \"vm1-migrate_\")]"
 		pcs-lines' <<-END && is_quiet && wait_for 20 shows host1 'no live move'

@@ -1,14 +1,16 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-# shellcheck shell=bash disable=SC2154 # lib/test.sh's
-# An earlier release on one host.
+# shellcheck shell=bash disable=SC2034,SC2154 # variables of lib/test.sh and of the topics
+# The previous release on one host.
 
-# need_release COMMIT: afterwards it is installed in $build/tree-COMMIT.
-need_release() {
-	"$test_home/release" "$build" "$1"
+readonly previous=$build/tree-previous
+
+# Afterwards it is installed in $previous.
+need_previous_release() {
+	"$test_home/release" "$build"
 	case $? in
 	0) ;;
-	75) skip "this clone has no commit $1" && exit 0 ;;
-	*) fail "commit $1 is not built" || exit ;;
+	75) skip "this clone does not have the previous release" && exit 0 ;;
+	*) fail "the previous release is not built" || exit ;;
 	esac
 }
 

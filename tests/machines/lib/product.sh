@@ -15,9 +15,8 @@ product_names() { # RELEASE FIELD
 }
 
 product_deb() { echo "$machines_base/product/${VT_LAB##*-}/$1"; } # RELEASE: the directory where its package lies
-released_dir() { echo "$machines_base/released/$1"; } # RELEASE: what `make install` of the released commit gives
-# The first release: its users had no package.
-readonly released=4d5b3be
+released=$(<"$repo/tests/previous-release")
+released_dir() { echo "$machines_base/released/$released-$1"; } # RELEASE: the directory with the previous release's package
 # What Debian installs with libvirt by recommendation, and its network `default` can't start without.
 readonly default_network_packages="dnsmasq-base iptables"
 
@@ -81,18 +80,19 @@ released_commit() { git -c "safe.directory=$repo" -C "$repo" rev-parse -q --veri
 
 # Once: a commit does not change.
 released_make() { # RELEASE
-	local to source
+	local to source date
 	to=$(released_dir "$1") source=$machines_base/released/source-$1
 	[ ! -d "$to" ] || return 0
 	released_commit >/dev/null || { say "this clone has no commit $released, which the upgrade starts from"; return 0; }
-	say "building the released commit for Debian $1 (once)"
+	say "building the previous release for Debian $1 (once)"
 	rm -rf "$source" "$to.new"
 	mkdir -p "$source" "$to.new"
 	git -c "safe.directory=$repo" -C "$repo" archive "$released" | tar -x -C "$source"
-	build_in "$1" "$source" 'make -j2 all man && make install DESTDIR="$BUILT"' "$to.new" ||
-		die "the released commit can't be built: see $machines_base/builders/log"
-	mv "$to.new" "$to"
-	rm -rf "$source"
+	date=$(git -c "safe.directory=$repo" -C "$repo" log -1 --format=%ct "$released")
+	build_in "$1" "$source" "SOURCE_DATE_EPOCH=$date packaging/deb \"\$BUILT\"" "$to.new" ||
+		die "the previous release can't be built: see $machines_base/builders/log"
+	mv "$to.new/deb" "$to"
+	rm -rf "$source" "$to.new"
 }
 
 # ---- building for a release ------------------------------------------------------------------------------------------------------

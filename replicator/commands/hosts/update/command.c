@@ -121,7 +121,6 @@ static enum exit_code begin(struct job *job, struct vt_update *u)
 	return code;
 }
 
-/* The other host refuses this request if it has an older release. */
 static void print_remarks(struct job *job)
 {
 	update_print_remarks(job->self);

@@ -120,6 +120,6 @@ uint64_t update_boot_id(void)
 {
 	char id[VT_BOOT_ID_TEXT];
 	vt_boot_id(id, NULL);
-	/* The newline is hashed too, as in the records of release 0.4.0. */
+	/* The newline is hashed too, as in the records that are stored. */
 	return vt_stamp(0, id, strlen(id)) | 1;
 }

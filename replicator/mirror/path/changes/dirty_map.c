@@ -276,7 +276,7 @@ void changes_begin(struct data_path *path, uint64_t since)
 void changes_begin_with_activity_log(struct data_path *path, uint64_t since,
 				     void (*done)(void *ctx), void *ctx)
 {
-	renames_forget(path); /* a peer of an older release has not taken them */
+	renames_forget(path); /* the copies are equal, so no hint is due */
 	removals_forget(path);
 	changes_begin(path, since);
 	activity_log_begin(path, since, done, ctx);

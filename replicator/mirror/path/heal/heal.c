@@ -76,8 +76,7 @@ static void take_block(struct path_op *op, uint64_t have)
 static bool peer_has(const struct path_op *op)
 {
 	const struct data_path *path = op->path;
-	if (op->gen != path->gen || !path->connected || path->broken ||
-	    !link_peer_heals(path->link))
+	if (op->gen != path->gen || !path->connected || path->broken || !link_is_up(path->link))
 		return false;
 	if (path_resyncing(path))
 		return path->heal->target_has(path, op->inode, op->offset);
@@ -202,16 +201,11 @@ static bool gives_up(struct heal *h)
 {
 	struct data_path *path = h->path;
 	const struct path_op *read = h->reads.head;
-	if (is_hopeless(h)) {
-		if (path->role == STREAM_TARGET) /* the next resync overwrites it */
-			changes_differ(path, read->inode, block_at(h), PATH_BLOCK);
-		fail_read(h, UNREAD_ALONE);
-		return true;
-	}
-	if (!heal_copies_agree(path) || !link_is_up(path->link) || link_peer_heals(path->link))
+	if (!is_hopeless(h))
 		return false;
-	path_disk_failed(path, -read->local_res, "a read");
-	fail_read(h, UNREAD_OLDER_PEER);
+	if (path->role == STREAM_TARGET) /* the next resync overwrites it */
+		changes_differ(path, read->inode, block_at(h), PATH_BLOCK);
+	fail_read(h, UNREAD_ALONE);
 	return true;
 }
 

@@ -31,8 +31,6 @@ static void list_taken(struct path_op *op)
 
 int discard_send_removals(struct data_path *path)
 {
-	if (!link_peer_unpacks(path->link))
-		return 0;
 	uint8_t *payload = malloc(1 + REMOVALS_MAX);
 	if (!payload)
 		return -ENOMEM;

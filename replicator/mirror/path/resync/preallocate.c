@@ -26,9 +26,6 @@ static void kept(struct path_op *op)
 
 void resync_preallocate(struct data_path *path, struct store_inode *inode)
 {
-	/* An older release would fill its disk before it finds that there is too little space. */
-	if (!link_peer_compares(path->link))
-		return;
 	uint64_t size = space_size_if_allocated(inode);
 	if (size == 0)
 		return;

@@ -22,8 +22,6 @@ static void repeated(struct path_op *op)
 int renamed_send(struct data_path *path)
 {
 	uint8_t list[RENAMES_MAX];
-	if (!link_peer_unpacks(path->link))
-		return 0;
 	size_t length = renames_read(path, list);
 	if (length == 0)
 		return 0;

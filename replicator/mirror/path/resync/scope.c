@@ -191,7 +191,7 @@ bool resync_target_has(const struct data_path *path, const struct store_inode *i
 {
 	const struct store_map *map = path->phase >= RESYNC_COPY ? path->resync->source->map : NULL;
 	const struct store_map *newer = changes_since_crash(path);
-	if (!map || !link_peer_heals(path->link) || repair_is_due(path, inode, offset))
+	if (!map || !link_is_up(path->link) || repair_is_due(path, inode, offset))
 		return false;
 	return !is_dirty(map, inode, offset) ||
 	       (newer && !is_dirty(newer, inode, offset) && !is_dirty(map, inode, INT64_MAX));

@@ -91,7 +91,7 @@ static void send_answer(struct path_op *op, int error, uint64_t value, uint8_t *
 				 .length = COMPARE_HEAD + rest_len,
 				 .file = op->file,
 				 .offset = op->offset};
-	if (a->kind == COMPARE_NAMES && path->events.flawed)
+	if (a->kind == COMPARE_NAMES)
 		value = COMPARE_RECORDS;
 	vt_wbuf_init(&w, payload, COMPARE_HEAD);
 	compare_put_head(&w,
@@ -342,14 +342,11 @@ static int parse(struct path_op *op, struct asked *a, const struct frame_header 
 		break;
 	case COMPARE_NAMES:
 	case COMPARE_LIST:
+	case COMPARE_ASIDE:
+	case COMPARE_KEEP:
 		break;
 	case COMPARE_STATE:
 		if (m.value != COMPARE_FLAWED && m.value != COMPARE_REPAIRED)
-			return -EBADMSG;
-		/* fall through */
-	case COMPARE_ASIDE:
-	case COMPARE_KEEP:
-		if (!op->path->events.flawed)
 			return -EBADMSG;
 		break;
 	default:

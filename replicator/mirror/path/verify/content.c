@@ -245,8 +245,6 @@ static bool keep_there(struct verify_job *job)
 	struct verify_data *d = (struct verify_data *)job;
 	uint8_t rest[VERIFY_REST_MAX];
 	struct vt_wbuf w;
-	if (!job->v->peer_records || !link_peer_heals(job->v->path->link))
-		return copy(job);
 	vt_wbuf_init(&w, rest, sizeof rest);
 	vt_put_str(&w, strrchr(job->v->keep_dir, '/') + 1);
 	compare_put_repair(&w, &d->repair);
@@ -398,8 +396,7 @@ static void unreadable_here(struct verify_data *d, int res)
 		d->unread->repaired = false;
 	}
 	v->resync |= d->finding != NULL; /* whether that was repaired is not known */
-	if (d->unread && !again && !v->resync && path_unreadable(res) &&
-	    link_peer_heals(v->path->link))
+	if (d->unread && !again && !v->resync && path_unreadable(res))
 		verify_go_on(&d->job, heal);
 	else
 		next_grain(d);

@@ -117,7 +117,6 @@ struct verify {
 	uint32_t kept, kept_there; /* the ranges that were saved here, and on the target */
 	uint64_t more;
 
-	bool peer_records; /* the peer's release knows COMPARE_STATE and COMPARE_ASIDE */
 	/* flawed: the target may have recorded a flaw. flaw_recorded: it is known to have. */
 	bool flawed, flaw_recorded;
 	uint32_t repairing; /* repairs in place, and their flush, that are under way */

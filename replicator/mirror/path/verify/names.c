@@ -186,7 +186,6 @@ static void names_answered(struct verify_job *job, const struct compare_msg *m,
 	struct verify_names *n = (struct verify_names *)job;
 	(void)payload;
 	verify_rest(job->v, job->asked_ns);
-	job->v->peer_records |= m->value == COMPARE_RECORDS;
 	if (m->error == 0 && m->rest_len == n->count)
 		memcpy(n->differs, m->rest, n->count);
 	else

@@ -31,7 +31,7 @@ static void flaw_answered(struct verify_job *job, const struct compare_msg *m,
 static bool report_flaw(struct verify_job *job)
 {
 	struct verify *v = job->v;
-	if (v->flaw_recorded || !v->peer_records) {
+	if (v->flaw_recorded) {
 		job->next = job->then;
 		return true;
 	}
@@ -68,11 +68,6 @@ static bool ask_aside(struct verify_job *job)
 	struct verify *v = job->v;
 	uint8_t bytes[2 * (METAOP_NAME_MAX + 3)];
 	struct vt_wbuf w;
-	if (!v->peer_records) {
-		v->unkept = true;
-		job->next = job->aside.then;
-		return true;
-	}
 	vt_wbuf_init(&w, bytes, sizeof bytes);
 	vt_put_str(&w, strrchr(v->keep_dir, '/') + 1);
 	vt_put_str(&w, job->aside.name);

@@ -354,11 +354,6 @@ static int may_start(const struct verify *v, const struct data_path *path,
 			       "%s is not connected or has no complete copy; wait until `vmtwin "
 			       "status` shows it green, then try again",
 			       config->peer);
-	if (!link_peer_compares(path->link))
-		return vt_fail(fail, -EPROTONOSUPPORT,
-			       "%s runs an older release of vmtwin, which cannot compare; install "
-			       "this release there as well, then restart the unit there",
-			       config->peer);
 	return 0;
 }
 

@@ -69,8 +69,7 @@ struct verify_status {
 /*
  * Starts a verification and stores it in *v. *v must be NULL or an earlier run, which is freed with
  * its findings. Returns 0, or a negative errno with the reason in fail: -EALREADY (one is running),
- * -EBUSY (the last one is still ending), -ENOTCONN (the peer has no complete copy),
- * -EPROTONOSUPPORT (the peer's release is too old) or -ENOMEM.
+ * -EBUSY (the last one is still ending), -ENOTCONN (the peer has no complete copy) or -ENOMEM.
  */
 int verify_start(struct verify **v, struct data_path *path, const struct verify_config *config,
 		 struct vt_fail *fail);

@@ -24,7 +24,7 @@ static void says_what_is_told(void **state)
 	p.eta_s = -1;
 	p.bytes_per_s = 0;
 	assert_string_equal(vt_progress_text(&p, text), "43%, 4.3 of 10.0 GiB");
-	p.total_bytes = 0; /* as the first release tells it */
+	p.total_bytes = 0;
 	assert_string_equal(vt_progress_text(&p, text), "43%");
 }
 

@@ -101,8 +101,7 @@ static void no_worker_to_ask(void **state)
 {
 	(void)state;
 	used = NULL;
-	expect_said("semi", "or its worker is of an older release. Run the same command on the",
-		    "works in mode");
+	expect_said("semi", "does not run here. Run the same command on the", "works in mode");
 }
 
 int main(void)

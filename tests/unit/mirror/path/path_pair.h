@@ -179,7 +179,6 @@ static int setup(void **state)
 {
 	(void)state;
 	pair_init(&pair, false);
-	pair.cc.compares = pair.lc.compares = true;	 /* the peer may be asked for space */
 	pair.cc.timeout_ms = pair.lc.timeout_ms = 60000; /* nothing is lost here */
 	pair_open(&pair);
 	pair_enable(&pair);

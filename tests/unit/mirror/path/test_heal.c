@@ -169,17 +169,6 @@ static void a_resync_lends_only_what_is_current(void **state)
 	a.path.phase = RESYNC_NONE;
 }
 
-static void an_older_release_takes_over(void **state)
-{
-	(void)state;
-	begin(&a);
-	a.path.link->up->peer_heals = false;
-	heal_read(block_op(&a), -EIO, was_read);
-	STEPS_UNTIL(got);
-	assert_int_equal(got, -EIO);
-	assert_int_equal(a.path.disk_error, EIO);
-}
-
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -188,7 +177,6 @@ int main(void)
 	    cmocka_unit_test_teardown(the_target_repairs_in_order, end),
 	    cmocka_unit_test_teardown(an_outdated_copy_is_not_believed, end),
 	    cmocka_unit_test_teardown(a_resync_lends_only_what_is_current, end),
-	    cmocka_unit_test_teardown(an_older_release_takes_over, end),
 	};
 	return cmocka_run_group_tests(tests, setup, teardown);
 }

@@ -39,9 +39,8 @@ static struct ring *ring;
 static unsigned runs;
 static bool flawed; /* as the target has recorded it */
 static unsigned flaws;
-static bool knows = true; /* the peer's release */
-static bool loses_names;  /* the target finds none of its names */
-static struct {		  /* so many answers about that file say this instead */
+static bool loses_names; /* the target finds none of its names */
+static struct {		 /* so many answers about that file say this instead */
 	int error;
 	unsigned count;
 	uint64_t file;
@@ -68,23 +67,6 @@ size_t link_backlog(const struct link *link)
 {
 	(void)link;
 	return 0;
-}
-
-bool link_peer_unpacks(const struct link *link)
-{
-	(void)link;
-	return false;
-}
-
-bool link_peer_heals(const struct link *link)
-{
-	(void)link;
-	return false;
-}
-
-bool link_peer_compares(const struct link *link)
-{
-	return link->up && knows;
 }
 
 static void put_fault(struct letter *l)
@@ -627,10 +609,6 @@ static void refusals(void **state)
 	struct vt_fail fail = {0};
 	const struct verify_config config = {.keep_dir = "", .peer = "h2"};
 	(void)state;
-	knows = false; /* of an older release: nothing is sent that would break its link */
-	assert_int_equal(verify_start(&verify, &here, &config, &fail), -EPROTONOSUPPORT);
-	assert_non_null(strstr(fail.text, "h2 runs an older release"));
-	knows = true;
 	here.policy = PATH_SOLO;
 	assert_int_equal(verify_start(&verify, &here, &config, &fail), -ENOTCONN);
 	here.policy = PATH_PAIR;

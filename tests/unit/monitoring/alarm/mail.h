@@ -64,7 +64,7 @@ static void told_only(const char *words)
 static void begin(unsigned units)
 {
 	mails = mails_read = outbox.failures = 0;
-	outbox.only_after = 0;
+	outbox.only_new = false;
 	server_down = false;
 	play_begins(units);
 	news[HERE].target[news[HERE].targets++].target = TARGET;

@@ -72,7 +72,7 @@ static void one_vm_never_gets_a_backup(void **state)
 	pass(HOUR);
 	backups[1].since = 0;
 	site.report[THERE] = NULL;
-	pass(HOUR);
+	pass(4 * MINUTE); /* then its silence would be an alarm of its own */
 	nothing_told();
 	site.report[THERE] = &news[THERE];
 	pass(MINUTE);
@@ -145,26 +145,6 @@ static void a_reading_may_fail_for_a_night(void **state)
 	told_only("could not be read back for days");
 }
 
-/* It judges and sends all else, and drops these events. */
-static void beside_a_host_that_knows_no_backups(void **state)
-{
-	(void)state;
-	begin_with_backups(1);
-	outbox.only_after = 1;
-	news[HERE].unit[0].value[VT_FORK] = 1;
-	pass(MINUTE);
-	uint64_t its_digest = alarm_digest(&history, ALARM_EDITION);
-	site.judges = false;
-	backups[0].since -= 40 * HOUR;
-	pass(10 * MINUTE);
-	nothing_told();
-	site.judges_after = 1;
-	pass(MINUTE);
-	told_only(": no recent backup (vm1)\n");
-	assert_int_equal(alarm_digest(&history, 1), its_digest);
-	assert_int_not_equal(alarm_digest(&history, ALARM_EDITION), its_digest);
-}
-
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -173,7 +153,6 @@ int main(void)
 	    cmocka_unit_test(failed_drills_are_one_message_where_they_are_scheduled),
 	    cmocka_unit_test(damage_is_one_alarm),
 	    cmocka_unit_test(a_reading_may_fail_for_a_night),
-	    cmocka_unit_test(beside_a_host_that_knows_no_backups),
 	};
 	setenv("TZ", "UTC", 1);
 	tzset();

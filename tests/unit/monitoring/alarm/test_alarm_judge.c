@@ -79,6 +79,7 @@ static void a_dead_host_is_one_message(void **state)
 	pass(HOUR);
 	told_only(" and 5 more), one copy only (vm");
 	assert_int_equal(history.count, 2 + 10); /* the two moves, and one event for each VM */
+	site.report[THERE] = &news[THERE];
 	for (unsigned i = 0; i < 10; i++) {
 		nothing_told();
 		runs_on(&list.unit[i], HERE);
@@ -244,7 +245,7 @@ static void writes_are_held(void **state)
 		  "`vmtwin explain vm1`.");
 }
 
-static void an_older_host_may_have_paused_it(void **state)
+static void a_host_without_vmtwind_may_have_paused_it(void **state)
 {
 	(void)state;
 	begin(1);
@@ -255,17 +256,22 @@ static void an_older_host_may_have_paused_it(void **state)
 	told_only("vm1 has been degraded on host1 since");
 }
 
-static void a_dirty_image_alarms_until_the_vm_runs_without_it(void **state)
+static void an_image_gets_dirty(void)
 {
-	const struct status_condition dirty = {.name = vt_condition_names[VT_DIRTY],
-					       .host = "host1",
-					       .text = "it is dirty",
-					       .command = "vmtwin repair-disks vm1"};
-	(void)state;
-	begin(1);
+	static struct status_condition dirty = {.host = "host1",
+						.text = "it is dirty",
+						.command = "vmtwin repair-disks vm1"};
+	dirty.name = vt_condition_names[VT_DIRTY];
 	set_vm(list.unit, "running", THERE, VT_ORANGE);
 	list.unit->vm.condition = &dirty;
 	list.unit->vm.conditions = 1;
+}
+
+static void a_dirty_image_alarms_until_the_vm_runs_without_it(void **state)
+{
+	(void)state;
+	begin(1);
+	an_image_gets_dirty();
 	pass(HOUR);
 	told_only(": it is dirty.\nRun on host1:\n    vmtwin repair-disks vm1\n");
 	set_vm(list.unit, "off", THERE, VT_ORANGE);
@@ -274,6 +280,26 @@ static void a_dirty_image_alarms_until_the_vm_runs_without_it(void **state)
 	runs_on(list.unit, THERE);
 	pass(2 * MINUTE);
 	told_only("vm1 has no dirty image any more");
+}
+
+/* The other host judges and sends all else, and drops this event. */
+static void a_new_cause_is_sent_once_beside_the_previous_release(void **state)
+{
+	(void)state;
+	begin(1);
+	outbox.only_new = true;
+	news[HERE].unit[0].value[VT_FORK] = 1;
+	pass(MINUTE);
+	uint64_t its_digest = alarm_digest(&history, false);
+	site.judges = false;
+	an_image_gets_dirty();
+	pass(HOUR);
+	nothing_told();
+	site.judges_new = true;
+	pass(HOUR);
+	told_only(": an image needs a repair (vm1)\n");
+	assert_int_equal(alarm_digest(&history, true), its_digest);
+	assert_int_not_equal(alarm_digest(&history, false), its_digest);
 }
 
 static void flapping_is_damped(void **state)
@@ -392,7 +418,6 @@ static void services_are_away(void **state)
 	set_vm(list.unit, "?", THERE, VT_ORANGE);
 	pass(HOUR);
 	told_only("Pacemaker on host2 has not answered");
-	site.met = true;
 	site.report[THERE] = NULL;
 	pass(HOUR);
 	told_only("vmtwin-watch on host1 has not answered");
@@ -603,8 +628,9 @@ int main(void)
 	    cmocka_unit_test(the_only_host_in_service_dies),
 	    cmocka_unit_test(a_resync_stalls),
 	    cmocka_unit_test(writes_are_held),
-	    cmocka_unit_test(an_older_host_may_have_paused_it),
+	    cmocka_unit_test(a_host_without_vmtwind_may_have_paused_it),
 	    cmocka_unit_test(a_dirty_image_alarms_until_the_vm_runs_without_it),
+	    cmocka_unit_test(a_new_cause_is_sent_once_beside_the_previous_release),
 	    cmocka_unit_test(flapping_is_damped),
 	    cmocka_unit_test(late_messages_keep_their_order),
 	    cmocka_unit_test(space_has_two_limits),

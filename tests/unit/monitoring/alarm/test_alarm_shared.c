@@ -46,10 +46,10 @@ static void histories_converge(void **state)
 	alarm_mark(&two, two.event, 5, ALARM_NOTICE_ALL_CLEAR);
 	alarm_end(&two, two.event, 10, "earlier");
 	add(&two, 2, ALARM_FORK, false);
-	assert_int_not_equal(alarm_digest(&one, ALARM_EDITION), alarm_digest(&two, ALARM_EDITION));
+	assert_int_not_equal(alarm_digest(&one, false), alarm_digest(&two, false));
 	tell(&two, &one);
 	tell(&one, &two);
-	assert_int_equal(alarm_digest(&one, ALARM_EDITION), alarm_digest(&two, ALARM_EDITION));
+	assert_int_equal(alarm_digest(&one, false), alarm_digest(&two, false));
 	assert_int_equal(one.count, 2);
 	assert_int_equal(alarm_mark_of(one.event, 9)->told, ALARM_NOTICE_ALARM);
 	assert_string_equal(one.event[0].end_text, "earlier");

@@ -60,7 +60,7 @@ static void one_file_system_hides_no_other(void **state)
 	told_only("file system that has vm1");
 }
 
-static void an_older_host_tells_of_none(void **state)
+static void a_host_may_tell_of_none(void **state)
 {
 	(void)state;
 	begin(1);
@@ -84,7 +84,7 @@ int main(void)
 	    cmocka_unit_test(a_large_root_needs_no_tenth),
 	    cmocka_unit_test(boot_needs_room_for_a_kernel),
 	    cmocka_unit_test(one_file_system_hides_no_other),
-	    cmocka_unit_test(an_older_host_tells_of_none),
+	    cmocka_unit_test(a_host_may_tell_of_none),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -74,12 +74,6 @@ static void news_carries_them_and_tells_an_older_release(void **state)
 	for (enum vt_task t = 0; t < VT_TASKS; t++)
 		assert_memory_equal(&got.backup[0].task[t].progress,
 				    &sent.backup[0].task[t].progress, sizeof(struct vt_progress));
-	json_object_object_del(json, "edition");
-	alarm_host_report_take(&got, json);
-	assert_int_equal(got.edition, 2);
-	json_object_object_del(json, "backups");
-	alarm_host_report_take(&got, json);
-	assert_true(got.edition == 1 && got.backups == 0);
 	json_object_put(json);
 }
 

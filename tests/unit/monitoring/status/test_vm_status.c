@@ -162,7 +162,7 @@ static void a_pause_ends(void **state)
 	assert_int_equal(unit->vm.colour, VT_ORANGE);
 }
 
-static void an_older_host_has_only_the_reason(void **state)
+static void a_host_without_vmtwind_has_only_the_reason(void **state)
 {
 	(void)state;
 	degrade("domain vm1 is paused by a user");
@@ -292,7 +292,7 @@ int main(void)
 	    cmocka_unit_test_setup(unprotected_vms_are_named, well),
 	    cmocka_unit_test_setup(the_table_is_the_same_on_both_hosts, well),
 	    cmocka_unit_test_setup(a_pause_ends, well),
-	    cmocka_unit_test_setup(an_older_host_has_only_the_reason, well),
+	    cmocka_unit_test_setup(a_host_without_vmtwind_has_only_the_reason, well),
 	    cmocka_unit_test_setup(a_host_has_a_state, well),
 	    cmocka_unit_test_setup(nothing_is_typed_on_a_dead_host, well),
 	    cmocka_unit_test_setup(a_takeover_starts_the_other_vms_too, well),

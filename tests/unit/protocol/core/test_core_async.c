@@ -445,7 +445,6 @@ static void slept_through_its_lease(void **state)
 	assert_int_equal(w.host[0].req_count, 1);
 }
 
-/* An older release may say async, and knows no flush. */
 static void flush_needs_both_files_and_marks_nothing(void **state)
 {
 	(void)state;

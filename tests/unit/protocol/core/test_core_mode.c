@@ -96,16 +96,6 @@ static void edit_unheard(unsigned h, enum vt_mode mode)
 	world_event(&w, h, &e);
 }
 
-/* A release that knows promises, but no modes: it would take the news for a refusal of its VM's
- * move. */
-static void older_release_hears_no_news(void **state)
-{
-	(void)state;
-	w.host[1].core.peer_modes = false;
-	edit_unheard(1, VT_SEMI);
-	assert_false(world_deliver_link(&w, 0));
-}
-
 /* Question and news cross each other. */
 static void both_files_at_once(void **state)
 {
@@ -235,17 +225,11 @@ int main(void)
 {
 #define SEMI(f) cmocka_unit_test_setup(f, semi_pair)
 	const struct CMUnitTest tests[] = {
-	    STORY(one_file_is_not_enough),
-	    SEMI(stricter_file_counts),
-	    SEMI(survives_restarts),
-	    STORY(answer_was_lost),
-	    STORY(older_release_hears_no_news),
-	    STORY(both_files_at_once),
-	    STORY(question_before_a_move),
-	    SEMI(stops_under_load),
-	    SEMI(memory_takes_over),
-	    SEMI(memory_that_fails),
-	    SEMI(killed_receiver_is_no_source),
+	    STORY(one_file_is_not_enough), SEMI(stricter_file_counts),
+	    SEMI(survives_restarts),	   STORY(answer_was_lost),
+	    STORY(both_files_at_once),	   STORY(question_before_a_move),
+	    SEMI(stops_under_load),	   SEMI(memory_takes_over),
+	    SEMI(memory_that_fails),	   SEMI(killed_receiver_is_no_source),
 	    SEMI(hand_over_writes_first),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -106,15 +106,6 @@ static void it_ends_when_its_agent_is_silent(void **state)
 	assert_int_equal(move_of(1)->stage, CORE_MOVE_NONE);
 }
 
-static void an_older_peer_is_not_asked(void **state)
-{
-	(void)state;
-	w.host[0].core.peer_hands_over = false;
-	world_event_type(&w, 0, CORE_EVENT_MOVE);
-	assert_int_equal(actions_of(0, CORE_ACTION_LINK_SEND), 0);
-	assert_int_equal(move_of(0)->stage, CORE_MOVE_NONE);
-}
-
 static void a_promotion_takes_back_only_a_role_that_a_move_has_left_unused(void **state)
 {
 	(void)state;
@@ -195,7 +186,6 @@ int main(void)
 	    STORY(nothing_is_given_while_the_peer_lacks_a_write),
 	    STORY(a_promotion_ends_it),
 	    STORY(if_both_wait_the_source_does_not_give_way),
-	    STORY(an_older_peer_is_not_asked),
 	    STORY(a_promotion_takes_back_only_a_role_that_a_move_has_left_unused),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -152,17 +152,6 @@ static void no_word_to_who_is_fenced(void **state)
 	assert_int_equal(w.host[0].policy, CORE_POLICY_FAILED);
 }
 
-/* The other host runs a release that knows nothing of promises. */
-static void older_peer(void **state)
-{
-	(void)state;
-	w.host[0].core.peer_promises = false;
-	world_kill_master(&w, 0);
-	settle(SIM_LEASE_LONG_MS);
-	assert_int_equal(w.host[0].policy, CORE_POLICY_FAILED);
-	assert_true(w.host[0].core.vm_down_due);
-}
-
 static void say(unsigned h, enum core_msg_type type, uint64_t request)
 {
 	struct core_event e = {.type = CORE_EVENT_LINK_MSG};
@@ -247,12 +236,17 @@ static void worker_ends_with_a_promise(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-	    STORY(no_cluster_for_ten_leases),	 STORY(one_host_without_cluster),
-	    STORY(not_green_before_it_compares), STORY(short_break_of_the_link),
-	    STORY(neither_has_quorum),		 STORY(link_lost_for_good),
-	    STORY(no_word_to_who_is_fenced),	 STORY(older_peer),
-	    STORY(counts_from_the_asking),	 STORY(outlasts_the_era),
-	    STORY(ends_with_a_hand_over),	 STORY(nobody_is_fenced_for_a_promise),
+	    STORY(no_cluster_for_ten_leases),
+	    STORY(one_host_without_cluster),
+	    STORY(not_green_before_it_compares),
+	    STORY(short_break_of_the_link),
+	    STORY(neither_has_quorum),
+	    STORY(link_lost_for_good),
+	    STORY(no_word_to_who_is_fenced),
+	    STORY(counts_from_the_asking),
+	    STORY(outlasts_the_era),
+	    STORY(ends_with_a_hand_over),
+	    STORY(nobody_is_fenced_for_a_promise),
 	    STORY(worker_ends_with_a_promise),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -4,6 +4,8 @@
 #include <stdlib.h>
 #include <sys/wait.h>
 
+#include "protocol/wire/hello.h"
+
 static void opened(struct pair *p, bool relayed)
 {
 	pair_init(p, relayed);
@@ -19,9 +21,6 @@ static void frames_both_ways(void **state)
 	struct pair p;
 	opened(&p, false);
 	assert_true(link_is_up(p.c.link) && link_is_up(p.l.link));
-	assert_true(link_peer_promises(p.c.link) && link_peer_promises(p.l.link));
-	p.c.link->up->peer_promises = false; /* an older release */
-	assert_false(link_peer_promises(p.c.link));
 	assert_int_equal(link_ring(p.c.link), 0);
 	assert_int_equal(link_ring(p.l.link), 0);
 	for (unsigned i = 0; i < 7; i++) {
@@ -426,45 +425,43 @@ static void next_ring_is_tried(void **state)
 	pair_close(&p);
 }
 
-/* Either end may be of a release that wants checksums of payloads, and sends them. */
-static void with_an_older_release(void **state)
+/* Ability 8 is the one in the offset. */
+static void a_peer_that_lacks_an_ability_is_refused(void **state)
 {
 	(void)state;
-	for (int old = 0; old < 3; old++) {
+	for (unsigned ability = 0; ability <= 8; ability++) {
 		struct pair p;
-		pair_init(&p, false);
-		pair_open(&p);
-		if (old < 2)
-			(old ? &p.c : &p.l)->link->abilities &= (uint8_t)~FRAME_SEALED;
-		pair_enable(&p);
-		UNTIL(&p, p.c.ups == 1 && p.l.ups == 1, 5000);
-		assert_int_equal(p.c.link->up->sealed, old == 2);
-		assert_int_equal(p.l.link->up->sealed, old == 2);
-		for (unsigned i = 1; i <= 20; i++) {
-			send_pattern(&p.c, FRAME_WRITE, i, i * 5000);
-			send_pattern(&p.l, FRAME_ACK, i, i * 12);
-		}
-		UNTIL(&p, p.l.frames == 20 && p.c.frames == 20, 5000);
-		assert_false(p.c.payload_bad || p.l.payload_bad);
-		assert_int_equal(p.c.downs + p.l.downs, 0);
+		if (1u << ability == FRAME_SPARE)
+			continue;
+		opened(&p, false);
+		struct link_conn *c = p.l.link->up;
+		const struct hello hello = {.version = FRAME_VERSION,
+					    .unit = "vm1",
+					    .self = p.l.link->peer};
+		c->h = (struct frame_header){.type = FRAME_HELLO,
+					     .flags = FRAME_HELLO_FLAGS & ~(1u << ability),
+					     .length = (uint32_t)hello_encode(&hello, c->small),
+					     .offset = ability == 8 ? 0 : FRAME_HELLO_OFFSET};
+		link_on_hello(c);
+		assert_false(link_is_up(p.l.link));
+		assert_non_null(strstr(p.l.note, "is older than release 0.5.0: upgrade vmtwin"));
+		/* It tries again, and gets no link, not even for a moment. */
+		uint64_t serial = p.l.link->serial;
+		UNTIL(&p, p.l.link->serial >= serial + 2, 5000);
+		assert_int_equal(p.c.ups + p.l.ups, 2);
 		pair_close(&p);
 	}
 }
 
-/* TLS vouches for the way; the checksum of an older release for its memory. */
 static void corrupt_frame_inside_tls(void **state)
 {
 	(void)state;
 	struct pair p;
-	pair_init(&p, false);
-	pair_open(&p);
-	p.c.link->abilities &= (uint8_t)~FRAME_SEALED;
-	pair_enable(&p);
-	UNTIL(&p, p.c.ups == 1 && p.l.ups == 1, 5000);
+	opened(&p, false);
 	struct frame_header h = {.type = FRAME_WRITE, .length = 100, .seq = 3};
 	uint8_t header[FRAME_HEADER_SIZE], payload[100] = {0};
-	frame_encode(&h, payload, header);
-	payload[50] = 1;
+	frame_encode(&h, NULL, header);
+	header[8] ^= 1; /* in the sequence number */
 	tls_write(&p.c.link->up->tls, header, sizeof header);
 	tls_write(&p.c.link->up->tls, payload, sizeof payload);
 	UNTIL(&p, p.l.downs == 1, 5000);
@@ -566,7 +563,7 @@ int main(void)
 	    cmocka_unit_test(acks_use_the_reserve),
 	    cmocka_unit_test(strangers),
 	    cmocka_unit_test(next_ring_is_tried),
-	    cmocka_unit_test(with_an_older_release),
+	    cmocka_unit_test(a_peer_that_lacks_an_ability_is_refused),
 	    cmocka_unit_test(corrupt_frame_inside_tls),
 	    cmocka_unit_test(corrupt_header_inside_tls),
 	    cmocka_unit_test(disable_from_callback),

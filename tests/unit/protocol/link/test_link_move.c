@@ -171,23 +171,6 @@ static void a_break_while_moving(void **state)
 	pair_close(&p);
 }
 
-/* The peer is of a release that can't move: the link stays where it is. */
-static void a_peer_that_cannot(void **state)
-{
-	(void)state;
-	struct pair p;
-	on_second_ring(&p);
-	p.c.link->up->peer_moves = false;
-	first_ring_works(&p, true);
-	uint64_t until = vt_boottime_ns() + 3 * GOOD_MS * 1000000ull;
-	while (vt_boottime_ns() < until)
-		pair_step(&p);
-	assert_null(p.l.link->spare);
-	assert_int_equal(link_ring(p.c.link), 1);
-	assert_int_equal(p.c.downs + p.l.downs, 0);
-	pair_close(&p);
-}
-
 int main(void)
 {
 	alarm(240); /* nothing here may hang */
@@ -198,7 +181,6 @@ int main(void)
 	    cmocka_unit_test(a_ring_that_comes_and_goes_is_not_used),
 	    cmocka_unit_test(one_that_breaks_soon_must_be_good_for_longer),
 	    cmocka_unit_test(a_break_while_moving),
-	    cmocka_unit_test(a_peer_that_cannot),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -46,7 +46,7 @@ static void a_torn_entry_covers_nothing(void **state)
 	assert_int_equal(removals_decode(&list, payload, 0), -EBADMSG);
 }
 
-/* An older release takes the frame for a list of renames. */
+/* The same frame carries lists of renames. */
 static void is_no_rename(void **state)
 {
 	(void)state;

@@ -56,8 +56,7 @@ static enum status_live answer(const char *key, const char *value, char why[STAT
 {
 	static const char *const both[][2] = {{"uptodate", "1"},
 					      {"ready", "yes"},
-					      {"ready-cpu", "AMD 25 1"},
-					      {"hands_over", "1"}};
+					      {"ready-cpu", "AMD 25 1"}};
 	char name[32];
 	struct vt_kv kv;
 	vt_kv_init(&kv);
@@ -85,8 +84,6 @@ static void both_hosts_count(void **state)
 	assert_int_equal(answer("unit0.uptodate", "0", why), STATUS_LIVE_UNKNOWN);
 	assert_int_equal(answer("unit0.ready-cpu", "Intel 6 85", why), STATUS_LIVE_NO);
 	assert_non_null(strstr(why, "(AMD 25 1), and host1 has another (Intel 6 85)"));
-	assert_int_equal(answer("unit0.peer.hands_over", "", why), STATUS_LIVE_NO);
-	assert_non_null(strstr(why, "host2 is of an older release"));
 	assert_int_equal(answer("unit0.peer.ready-no-live", "it is so", why), STATUS_LIVE_NO);
 	assert_string_equal(why, "it is so");
 }

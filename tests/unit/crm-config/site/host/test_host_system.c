@@ -100,19 +100,9 @@ static void test_delays(void **state)
 
 static void test_workers(void **state)
 {
+	(void)state;
 	host.cluster.lease_ms[0] = 8000;
 	only(FINDING_WARNING, "unit vm1 still runs with a lease of 8000 ms");
-	well(state);
-	host.cluster.promises[0] = TRISTATE_NO;
-	host.cluster.peer_promises[0] = TRISTATE_YES;
-	only(FINDING_WARNING, "unit vm1 still runs in the worker of an older release on this host");
-	well(state);
-	host.cluster.promises[0] = TRISTATE_YES;
-	host.cluster.peer_promises[0] = TRISTATE_NO;
-	only(FINDING_WARNING, "older release on the other host");
-	well(state);
-	host.cluster.promises[0] = host.cluster.peer_promises[0] = TRISTATE_NO;
-	only(FINDING_WARNING, "older release on both hosts");
 }
 
 static void test_kernel(void **state)
