@@ -78,7 +78,7 @@ Both hosts need the same unit files. *apply* notes in the cluster which host has
 UNIT-mirror. If the other host has applied another file after this host's file was last changed, *apply* refuses, because it would undo the other
 host's change. Copy the newer file, or use *--force* if this host's file is right.
 
-A new unit gets the configuration with which its VM can move live, unless the other host has an older release. An existing unit without
+A new unit gets the configuration with which its VM can move live. An existing unit without
 allow-migrate keeps moving by a shutdown and a start. *--live* enables live moves for it, while its VM keeps running. *apply* sets
 migration-limit to 1 if the cluster has none.
 
@@ -304,7 +304,6 @@ decides this host's readiness: /usr/share/doc/vmtwin/docs/reference/READINESS.md
   *timing = fast*. Longer delays cause a warning only if a unit has that setting.
 - Automatic updates, if the host has them, leave the cluster's packages and services alone. The command lists the packages that therefore wait
   for *vmtwin update*.
-- No unit on either host still runs in a worker of release 0.1.0: see /usr/share/doc/vmtwin/docs/guide/UPGRADING.md.
 
 *Clock and services*
 

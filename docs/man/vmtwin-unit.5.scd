@@ -16,16 +16,15 @@ A VM that is already running continues, and can be stopped and started on the ot
 
 Keys and fixed words may be in any letter case. You may write - or a space instead of \_. *true*, *on* and *1* mean *yes*. *no*, *false*, *off*
 and *none* mean the same, except where a host or unit could have that name. A directory may end with /. Letter case does matter in paths, in
-*hosts*, *domain* and *cluster*, and in a fence agent's name and options. Older releases read only the plain form that this page shows. A command
-that changes or copies the file writes all its keys and values in that plain form. The hosts also use the plain form when they compare their
+*hosts*, *domain* and *cluster*, and in a fence agent's name and options. A command
+that changes or copies the file writes all its keys and values in the plain form that this page shows. The hosts also use the plain form when they compare their
 files.
 
 A duration may have a unit (ms, s, min or m, h, d, w), and so may a size (M, G, T, in powers of 1024): *guest\_timeout = 5m*,
 *lease\_ms = 0.5min*. A bare number has the unit that is described for its key. A value that is not a whole number of that unit is refused.
-Releases before 0.3.0 accept a unit only for *restart\_window*, so *vmtwin set* converts the value to a form that they understand.
+*vmtwin set* converts the value to its plain form.
 
-An older release refuses a file with a key or mode that it does not know, and a running VM may then be stopped. Upgrade both hosts before you
-use a new one. /usr/share/doc/vmtwin/docs/guide/UPGRADING.md lists them.
+A file with an unknown key or mode is refused, and a running VM may then be stopped. So upgrade both hosts before you use a new one.
 
 The unit's name is also the name of the file. It has 1 to 63 characters from a-z, 0-9, '.', '\_' and '-', and starts with a letter or
 digit. For *vmtwin-config*(8) it must start with a letter.

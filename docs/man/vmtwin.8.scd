@@ -109,7 +109,7 @@ Where a command takes an existing _UNIT_, the name of its VM is accepted too. If
 
 Each of these commands does a whole job and waits until it is done. You can type it on either host. They show progress as a bar on a terminal,
 and as lines in a pipe. If one was interrupted, run it again: it first waits for a step that is still running. A job that needs the other host
-changes nothing if that host is unreachable, or has a release without these commands. /usr/share/doc/vmtwin/docs/guide/OPERATIONS.md has
+changes nothing if that host is unreachable. /usr/share/doc/vmtwin/docs/guide/OPERATIONS.md has
 examples.
 
 *protect* _VM_
@@ -257,8 +257,7 @@ examples.
 		a terminal, for example when a UPS calls it, the command prints a warning and continues.
 
 	*--stay-off*
-		For planned work: the UPS is not told to cut the power, so the hosts stay off. It is refused if the other host's release
-		lacks this option.
+		For planned work: the UPS is not told to cut the power, so the hosts stay off.
 
 	*--within* _TIME_
 		The time after which both hosts must be off, from 1min to 24h, such as 90s or 2.5min. A bare number means seconds.
@@ -519,8 +518,7 @@ examples.
 
 	*--verbose*
 		Also shows the rule that decides, the facts behind it (such as eras, token and quorum), and how long a move takes. Output into a pipe or
-		a file always includes these. On a terminal, the rule and the facts are also shown without this option if vmtwind does not answer, or if
-		the unit's worker is of an older release.
+		a file always includes these. On a terminal, the rule and the facts are also shown without this option if vmtwind does not answer.
 
 *log* _UNIT_
 	Prints what happened to the unit and its VM on both hosts: starts, stops, crashes and restarts with their reasons, each change of
@@ -553,7 +551,7 @@ examples.
 	*--cancel*
 		Cancel the live move that another *move* or *standby* has begun. One that Pacemaker has begun cannot be cancelled.
 
-	*pcs resource move* _UNIT_ moves the VM live too. For a unit that an older release has configured, pcs refuses it and changes
+	*pcs resource move* _UNIT_ moves the VM live too. For a unit without *allow-migrate*, pcs refuses it and changes
 	nothing: it checks whether the VM would stay there, and cannot know that the mirror's scores change with the move.
 
 *mode* _UNIT_ sync|semi|flush|async
@@ -590,8 +588,7 @@ examples.
 	Ranges that this host cannot read are taken from the other host.
 
 	*--repair*
-		Has no effect, except on a worker of a release before 0.2.0, which repairs only with this option. See
-		/usr/share/doc/vmtwin/docs/reference/RELEASES.md.
+		Has no effect: differences are always repaired.
 
 	*--json*
 		For programs.

@@ -75,9 +75,6 @@ pcs property set maintenance-mode=false
 The VM stays where it is and is mirrored, as described above. Keep the data link up. If it is down for nine tenths of _lease_ms_, the VM
 is ended, and starts again with the cluster.
 
-This does not work while a unit still runs in a worker of release 0.1.0. *vmtwin check* warns of that, and
-/usr/share/doc/vmtwin/docs/guide/UPGRADING.md explains it.
-
 After *pcs cluster start* the two copies are compared. Keep both hosts running until *vmtwin status* shows SECOND green. Before that,
 the secondary cannot take over, and the primary may be unable to continue alone.
 
