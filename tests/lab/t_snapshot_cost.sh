@@ -33,10 +33,11 @@ commits() { # WHAT IMAGE STEP
 	figure "commits a second, $1: $(on host1 qemu-img bench -w -t none -i native -d 1 -c 1000 -s 4k -S "$3" --flush-interval 1 --pattern 3 "$2" |
 		awk '/completed/ { print int(1000 / $4) }')"
 }
+repairs() { quiet_on host1 grep -o "$large dirty.*repaired.*" /var/log/vmtwin/vm1.log; }
 new_overlay() { on host1 qemu-img create -q -f qcow2 -F qcow2 -b "$large" "$vm_dir/overlay.qcow2"; }
 
 [ "$(vm_host)" = host1 ] || need "the VM goes to host1" job host1 move vm1
-need "an image with $gib GiB of allocated clusters" on host1 qemu-img create -q -f qcow2 -o preallocation=metadata "$large" "${gib}G"
+need "an image with $gib GiB of allocated clusters" on host1 qemu-img create -q -f qcow2 -o lazy_refcounts=on,preallocation=metadata "$large" "${gib}G"
 need "its beginning has data" on host1 qemu-io -t none -c 'write -q -P 1 0 64M' "$large"
 narrow_to 1000 1000
 
@@ -51,7 +52,8 @@ timed "an internal snapshot is made" internal -c
 commits "every 64k, after an internal snapshot" "$large" 64k
 timed "it is deleted" internal -d
 
-need "the VM gets that image" virsh_on host1 attach-disk vm1 "$large" vdb --subdriver qcow2 --cache none --persistent
+need "the VM gets that image" virsh_on host1 attach-device vm1 /dev/stdin --persistent \
+	<<<"<disk type='file'><driver type='qcow2' cache='none' discard='unmap'/><source file='$large'/><target dev='vdb'/></disk>"
 for ((round = 1; round <= rounds; round++)); do
 	guest_waits "vmtwin snapshot" job host1 snapshot vm1
 	need "64 MiB are written" on_vdb "write -P 2 0 64M"
@@ -67,7 +69,8 @@ for ((round = 1; round <= rounds; round++)); do
 	need "a commit" virsh_on host1 blockcommit vm1 vdb --active --shallow --wait
 	need "QEMU dies" eval 'on host1 crm_resource --cleanup --resource vm1 && settled host1 && qemu_dies host1'
 	need "the VM is restarted" read_back $((reads + 1)) 300
-	figure "$(quiet_on host1 grep -o "$large dirty.*" /var/log/vmtwin/vm1.log | tail -n 1)"
+	need "the image is repaired" test "$(repairs | wc -l)" = "$round"
+	figure "$(repairs | tail -n 1)"
 	need "the snapshot is deleted" eval 'becomes_green && job host1 snapshot vm1 --delete'
 done
 need "another snapshot" job host1 snapshot vm1
