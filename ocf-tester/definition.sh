@@ -106,11 +106,14 @@ snap_vm stop
 rm "$snapdir/disk.night"
 snap_vm start
 cp "$saved" "$work/snap.of-day.xml"
+cp "$snapdir/.inventory.json" "$work/inventory.of-day"
 check "definition: libvirt forgets the old snapshot" snap_virt snapshot-delete snap night --metadata
 check "definition: the next snapshot of that name" snap_virt snapshot-create-as snap night --disk-only --atomic --diskspec vdb,snapshot=no
+check "definition: ... gets data" snap_writes
 snap_virt destroy snap
 snap_forgotten
 cp "$work/snap.of-day.xml" "$saved"
+cp "$work/inventory.of-day" "$snapdir/.inventory.json"
 snap_vm start; ended "definition: start on the other host, nothing saved since" 0
 check "definition: ... with the new overlay" writes_to "$snapdir/disk.night"
 snap_vm stop
@@ -158,7 +161,7 @@ chown 1234 "$snapdir"; snap_vm monitor; ended "definition: monitor with a direct
 check "definition: ... makes it root's, and says so" says "now belongs to root"
 check "definition: ... which QEMU's user can pass" test "$(stat -c '%u %a' "$snapdir")" = "0 755"
 snap_vm stop
-# As an older release left it, with the VM off.
+# The VM is off.
 chown 1234 "$saved" "$snapdir"; snap_vm start
 ended "definition: start from a file of another user that says what libvirt knows" 0
 check "definition: ... makes the directory root's" test "$(stat -c %u "$snapdir")" = 0

@@ -15,8 +15,18 @@ snap_answers() { snap_virt list; }
 # The image that the running VM writes to.
 snap_image() { snap_virt domblklist snap | awk '$1 == "vda" { print $2 }'; }
 writes_to() { [ "$(snap_image)" = "$1" ] || { echo "it writes to $(snap_image)"; return 1; }; }
+# The guest writes. QEMU does that for it, because it has only its firmware.
+snap_writes() { lacks 'rror' snap_virt qemu-monitor-command snap --hmp 'qemu-io -d /machine/peripheral/virtio-disk0/virtio-backend "write -f 0 64k"'; }
 # As after a failover: this host's libvirt knows nothing of the VM.
 snap_forgotten() { snap_virt undefine snap --snapshots-metadata --checkpoints-metadata --nvram; }
+force_start() { /run/built/vmtwin force-start snap "$@" </dev/null; }
+force_says() { # CODE PATTERN [OPTION...]
+	local out
+	out=$(force_start "${@:3}" 2>&1)
+	[ $? = "$1" ] && grep -qz -- "$2" <<<"$out" && return
+	echo "$out"
+	return 1
+}
 
 if ! snap_answers 2>/dev/null; then
 	mkdir -p /etc/libvirt /var/lib/libvirt /var/log/libvirt/qemu /var/cache/libvirt
@@ -28,7 +38,7 @@ if ! snap_answers 2>/dev/null; then
 	wait_for 20 snap_answers || fail "a private libvirtd starts" "$(tail -5 "$work/libvirtd.log")"
 fi
 
-rm -rf "${snapdir:?}"/* # of the part before
+rm -rf "${snapdir:?}"/* "$snapdir/.inventory.json" # of the part before
 qemu-img create -q -f qcow2 "$snapdir/disk.qcow2" 16M
 cat >"$snapdir/snap.xml" <<-END
 	<domain type='qemu'>

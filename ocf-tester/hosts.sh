@@ -15,20 +15,6 @@ on_host() { # NAME: the VM is off
 	[ ! -s "$theirs" ] || { snap_virt define "$theirs" >/dev/null && touch -r "$theirs" /etc/libvirt/qemu/snap.xml; }
 	: >"$story"
 }
-# The command that the last reason names between these words.
-follow_advice() { # BEFORE AFTER
-	local command
-	command=$(sed -n "s/.*$1\(.*\)$2.*/\1/p" <<<"$reason")
-	[ -n "$command" ] && bash -c "$command"
-}
-force_start() { /run/built/vmtwin force-start snap "$@" </dev/null; }
-force_says() { # CODE PATTERN [OPTION]
-	local out
-	out=$(force_start "${@:3}" 2>&1)
-	[ $? = "$1" ] && grep -qz -- "$2" <<<"$out" && return
-	echo "$out"
-	return 1
-}
 
 mkdir -p "${story%/*}"
 snap_forgotten >/dev/null 2>&1 # what the part before left

@@ -1,7 +1,7 @@
 # shellcheck shell=bash disable=SC2154 # variables of run and lib.sh
 # SPDX-License-Identifier: GPL-2.0-or-later
 # libvirt 9 can't revert to an external snapshot, so people enter the older image in the definition. That is in force at the next
-# start, or the start is refused with the reason.
+# start if the VM was off. Any other definition that names an older image loses no data.
 
 # shellcheck source=ocf-tester/guest.sh
 . "$here/guest.sh" || return 0
@@ -26,13 +26,14 @@ edit "$older" >/dev/null
 starts_from "virsh edit" "$base"
 check "revert: ... the log names what was given up" told "disk.first.* not used any more"
 on_overlay second
-snap_end
+snap_vm stop
 sed -i "1,/<.domain>/ { $older }" "$saved"
 starts_from "a change of the file" "$base"
 
 # The snapshot came a moment before the power cut, and was not saved. A change of something else says nothing about it.
 snap_end
 qemu-img create -q -f qcow2 -F qcow2 -b "$base" "$snapdir/disk.unsaved"
+qemu-io -c 'write -q 0 4k' "$snapdir/disk.unsaved"
 sed -i "s/<vcpu[^<]*</<vcpu>2</" "$saved"
 starts_from "a snapshot that was not saved, and another change" "$snapdir/disk.unsaved"
 check "revert: ... which the log tells" told "disk.unsaved.* newer"
@@ -46,6 +47,7 @@ edit "$older" >/dev/null
 snap_vm monitor
 snap_vm stop
 starts_from "the same, and a stop by force" "$snapdir/disk.unsaved"
+check "revert: ... which has corrected the definition" grep -q "source file='$snapdir/disk.unsaved'" <(snap_virt dumpxml --inactive snap)
 snap_end
 [ "$long" = yes ] || return 0
 
@@ -61,19 +63,16 @@ on_overlay fourth
 snap_vm stop
 on_host two
 edit "s/<vcpu[^<]*</<vcpu>3</" >/dev/null
-snap_vm start; ended "revert: a change of an old definition is refused" 6 'changed after the VM was stopped'
-check "revert: ... it is given up as the reason says" follow_advice 'To give it up: ' '\. Then'
-starts_from "that" "$snapdir/disk.fourth"
-check "revert: ... and kept" grep -q '>3</vcpu>' "$saved.libvirt"
+starts_from "a change of an old definition" "$snapdir/disk.fourth"
+check "revert: ... which is kept" grep -q '>3</vcpu>' "$saved.libvirt"
+check "revert: ... as the log tells" told "was changed on this host.*snap.xml.libvirt"
 snap_vm stop
 edit "s|disk.fourth|disk.mistyped|" >/dev/null
-snap_vm start; ended "revert: an image that is not there is refused" 6 'changed after the VM was stopped'
-edit "s|disk.mistyped|disk.fourth|" >/dev/null
+starts_from "an image that is not there" "$snapdir/disk.fourth"
+check "revert: ... which is kept too" grep -q disk.mistyped "$saved.libvirt"
+snap_vm stop
 
-# A new file tells nothing of what the VM ran with.
-mkdir "$snapdir/unused" && mv "$snapdir"/disk.{first,second,unsaved} "$snapdir/unused"
+# A file that is put in the definition's place may be of any age.
 snap_virt dumpxml snap | sed "$older" >"$saved"
-snap_vm start; ended "revert: a new file that names the older image is refused" 6 'disk.fourth.*move it away'
-check "revert: ... the command that it names" follow_advice 'move it away: ' '\. Then'
-starts_from "that" "$base"
+starts_from "a new file that names the older image" "$snapdir/disk.fourth"
 snap_end

@@ -15,6 +15,7 @@ snap_vm stop; ended "snapshot: stop" 0
 snap_vm start; ended "snapshot: start after it" 0
 check "snapshot: ... with the overlay" writes_to "$snapdir/disk.one"
 check "snapshot: take another one" snap_virt snapshot-create-as snap two --disk-only --atomic
+check "snapshot: the guest writes" snap_writes
 snap_vm stop
 snap_forgotten
 cp "$work/snap.old.xml" "$snapdir/snap.xml"
@@ -22,23 +23,46 @@ snap_vm start; ended "snapshot: start where nothing is known of them, with an XM
 check "snapshot: ... with the newest overlay" writes_to "$snapdir/disk.two"
 snap_vm stop
 
-# Two branches: nobody can tell which is meant.
-qemu-img create -q -f qcow2 -F qcow2 -b disk.qcow2 "$snapdir/copy.qcow2"
-cp "$work/snap.old.xml" "$snapdir/snap.xml"
-snap_vm start; ended "snapshot: two images on the same base are refused" 6 'is the backing file of both'
-check "snapshot: ... the VM is off" test "$(snap_virt domstate snap | head -1)" = "shut off"
-command=$(sed -n "s/.*move it away: \(.*\)\. Then: .*/\1/p" <<<"$reason")
-bash -c "${command//disk.one/copy.qcow2}" || fail "snapshot: the command that the refusal names" "$command"
-snap_vm start; ended "snapshot: ... until one is put aside as it says" 0
-check "snapshot: ... then the other one is used" writes_to "$snapdir/disk.two"
+# The inventory is lost too, so only the images tell.
+loses_records() { cp "$work/snap.old.xml" "$snapdir/snap.xml" && echo damaged >"$snapdir/.inventory.json"; }
+loses_records
+snap_vm start; ended "snapshot: start without any record" 0
+check "snapshot: ... with the only chain" writes_to "$snapdir/disk.two"
 snap_vm stop
 
-# As a finished blockcommit leaves it: the base was written to after its overlay.
+qemu-img create -q -f qcow2 -F qcow2 -b disk.qcow2 "$snapdir/copy.qcow2"
+qemu-io -c 'write -q 0 4k' "$snapdir/copy.qcow2"
 cp "$work/snap.old.xml" "$snapdir/snap.xml"
-touch "$snapdir/disk.qcow2"
-snap_vm start; ended "snapshot: a base that is newer than its overlay is no guess" 6 'was written to after it.*move it away'
-command=$(sed -n "s/.*move it away: \(.*\)\. Then: .*/\1/p" <<<"$reason")
-check "snapshot: ... the command that it names works" bash -c "$command"
-snap_vm start; ended "snapshot: ... and start does after it" 0
-check "snapshot: ... with the base" writes_to "$snapdir/disk.qcow2"
+snap_vm start; ended "snapshot: the inventory knows which of two branches is the VM's" 0
+check "snapshot: ... and that is used" writes_to "$snapdir/disk.two"
 snap_vm stop
+loses_records
+snap_vm start; ended "snapshot: without it they are refused" 6 'two images of disk vda.*vmtwin force-start snap$'
+check "snapshot: ... the VM is off" test "$(snap_virt domstate snap | head -1)" = "shut off"
+check "snapshot: ... force-start shows both" force_says 1 "--image [^ ]*disk.two.*--image [^ ]*copy.qcow2"
+check "snapshot: ... and takes no other file" force_says 1 'no image of one of' --image "$snapdir/snap.xml" --yes
+check "snapshot: ... a person chooses" force_says 0 'starts from .*disk.two' --image "$snapdir/disk.two" --yes
+snap_vm start; ended "snapshot: ... then it starts" 0
+check "snapshot: ... with that image" writes_to "$snapdir/disk.two"
+snap_vm stop
+
+# A base is copied back from a backup. The overlays no longer fit it.
+qemu-io -c 'write -q 1M 4k' "$snapdir/disk.qcow2"
+snap_vm start; ended "snapshot: a base that was changed is refused" 6 'two images of disk vda'
+check "snapshot: ... force-start says why" force_says 1 'changed while the VM did not use it.*--image .*disk.qcow2'
+check "snapshot: ... a person chooses the base" force_says 0 'No file is deleted' --image "$snapdir/disk.qcow2" --yes
+snap_vm start; ended "snapshot: ... then it starts" 0
+check "snapshot: ... with the base" writes_to "$snapdir/disk.qcow2"
+check "snapshot: ... and the overlays are kept" test -s "$snapdir/disk.one" -a -s "$snapdir/disk.two"
+
+# The host fails a moment after a commit by hand, of which nothing was saved.
+check "snapshot: a third one" snap_virt snapshot-create-as snap three --disk-only --no-metadata
+snap_writes && snap_vm monitor
+cp -p "$snapdir/snap.xml" "$snapdir/.inventory.json" "$work/"
+check "snapshot: ... is committed" snap_virt blockcommit snap vda --active --pivot
+snap_writes
+snap_virt destroy snap >/dev/null
+snap_forgotten
+cp -p "$work/snap.xml" "$work/.inventory.json" "$snapdir/"
+snap_vm start; ended "snapshot: a base that is newer than its overlay is no guess" 6 'two images of disk vda'
+check "snapshot: ... force-start says why" force_says 1 'was written to after it'

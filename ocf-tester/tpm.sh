@@ -18,7 +18,7 @@ make_tpm() { # DIRECTORY NAME
 		swtpm_setup --tpm2 --tpm-state "$1/tpm2" --vmid "$2" --createek --create-ek-cert --lock-nvram --runas tss
 }
 is_tpm() { grep -qa "$2" "$1/$state" || { echo "it is another one"; ls -lR "$1"; return 1; }; } # DIRECTORY NAME
-as_older_release() { rm -rf "$snapdir/tpm" "$snapdir/spare" && sed -i '/^state /d' "$snapdir/snap.xml"; }
+as_older_release() { rm -rf "$snapdir/tpm" "$snapdir/spare" "$snapdir/.inventory.json" && sed -i '/^state /d' "$snapdir/snap.xml"; }
 is_bound() { [ "$snapdir/tpm" -ef "$place" ]; }
 is_free() { not mountpoint -q "$place"; }
 is_absent_or_empty() { [ ! -e "$place" ] || says_nothing ls -A "$place"; }

@@ -214,9 +214,12 @@ All other keys
 
 # THE VM'S DEFINITION
 
-On both hosts the VM is started from the definition _DOMAIN_.xml in the unit's directory. The agent *ocf:vmtwin:vm* copies libvirt's
-persistent definition to this file on the host that runs the VM, at once after each change. Change a running VM as usual, with
-*virsh edit*, *attach-disk --persistent* or virt-manager. While the VM is off, you can also edit the file itself. The last lines of the
+On both hosts the VM is started from the definition _DOMAIN_.xml in the unit's directory. Change the VM as usual, with *virsh edit*,
+*attach-disk --persistent* or virt-manager, on the host that is PRIM or ALONE. vmtwin copies libvirt's persistent definition to this file
+within seconds, whether the VM runs or not. A change in libvirt on the other host is not used, unless the VM is off and that libvirt had the
+present definition. *vmtwin status* then shows it, and a start on that host keeps it as _DOMAIN_.xml.libvirt.
+
+While the VM is off, you can also edit the file itself. The last lines of the
 file are a comment that vmtwin needs; do not change them. If vmtwin replaces a file that was written by hand, it keeps the old one as
 _DOMAIN_.xml.replaced. Only root can read the file, because it may contain passwords of consoles.
 
@@ -242,23 +245,21 @@ after the change. It does not apply to network disks, files on NFS, backing file
 If the file in a CD or floppy drive is missing on a host, the VM starts there with the drive empty, and the log says how to insert it again.
 The definition stays as it is.
 
-The VM is started from the images that it used last. If its host failed a moment after an external snapshot, that is the snapshot's
-image, which the definition does not name yet. Other images that are based on the VM's are left alone: old snapshots, the files of backup
-jobs, and linked clones for test VMs. If it is not certain what an image is, the VM is not started, and the failed action in *crm_mon*
-says what to do. Images below _unused_ in the unit's directory are ignored: move the images that the VM no longer needs there.
+The VM is started from the images that it used last, which _.inventory.json_ in the unit's directory records. If its host failed a moment
+after an external snapshot, that is the snapshot's image, which the definition does not name yet. Other images that are based on the VM's are
+left alone: old snapshots, the files of backup jobs, and linked clones for test VMs. Images below _unused_ in the unit's directory are
+ignored: move the images that the VM no longer needs there. The VM is not started if two images may be the right one, or if an image below an
+overlay was changed while the VM was off. *vmtwin force-start* then shows the images, and lets you choose.
 
-The VM also starts from the images that it used last if its definition was changed while it ran, and now names another image for a disk. This
-happens, for example, when a playbook defines the VM again after a snapshot. Such a change takes effect only if the cluster stops the VM and the
-guest shuts down. If the VM ends in any other way, it starts again from the image that it last wrote, and the definition is corrected. Until then
-*vmtwin status* is orange, and names the command that corrects it at once. If the definition names an image below the guest's overlay, *vmtwin
-stop* and *restart* need *--force*. A disk that the definition lacks altogether is not added; status warns of that too.
+A definition that names an image below the guest's overlay does not take the VM back if it was defined while the VM ran, as by a playbook
+after a snapshot, or if the whole file was replaced. The VM goes on with the overlay, and the definition is corrected. If a running VM is given
+an unrelated image for a disk, that takes effect only when the cluster stops the VM and the guest shuts down. A disk that the definition lacks
+altogether is not added; status warns of that.
 
-*vmtwin snapshot* and *vmtwin revert* are the easy way to make a snapshot and to return to it. The rest of this section is about libvirt's own
-snapshots. To go back to the state before an external snapshot, stop the VM and point its disk to the older image, with *virsh edit* on the
-primary or in the saved definition. The next start uses that image, and the log names the overlay that was given up. The start is refused in two
-cases. One is that you edited libvirt's outdated definition on the other host. The other is that you replaced the whole saved definition by one
-whose image has a newer overlay. In both cases the message has the commands that help. If the agent does not use a change that was made in
-libvirt, it saves that definition as _DOMAIN_.xml.libvirt.
+*vmtwin snapshot* and *vmtwin revert* are the easy way to make a snapshot and to return to it, and only *vmtwin revert* returns to such a
+snapshot. The rest of this section is about libvirt's own snapshots. To go back to the state before an external snapshot, stop the VM and point
+its disk to the older image, with *virsh edit* on the primary or in the saved definition. The next start uses that image, and the log names the
+overlay that was given up. That file is kept.
 
 Snapshots and backup checkpoints move with the VM. The agent saves libvirt's metadata about them in _snapshots_ and _checkpoints_ in the
 unit's directory, and restores it at the next start, on either host. Create and delete them while the VM runs. You can list, revert

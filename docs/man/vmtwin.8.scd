@@ -51,7 +51,7 @@ vmtwin - create and manage virtual machines that are mirrored between two hosts
 *vmtwin seed* _UNIT_ _DIRECTORY_ [--move]++
 *vmtwin lost* _HOST_ [--yes] [--dry-run]++
 *vmtwin force-primary* _UNIT_ [--yes]++
-*vmtwin force-start* _UNIT_ [--yes]++
+*vmtwin force-start* _UNIT_ [--image _FILE_] [--yes]++
 *vmtwin discard-fork* _UNIT_ [--yes] [--even-so]++
 *vmtwin discard-fork* _UNIT_ --list [--brief | --ranges]++
 *vmtwin discard-fork* _UNIT_ --export _BRANCH_/_PATH_ --output _FILE_++
@@ -134,7 +134,7 @@ examples.
 *unprotect* _UNIT_
 	Does what *vmtwin-config remove* does, then *release* on the host with the newest copy and *destroy* on the other one. The VM is
 	off afterwards. No file of the VM is deleted; the command prints how to delete the outdated copy. It is refused while a restore
-	or revert is half done. If the VM is already out of the cluster, type it on the host that ran the VM last.
+	or revert is half done, and while the VM has a snapshot. If the VM is already out of the cluster, type it on the host that ran the VM last.
 
 *delete* _UNIT_
 	Shuts the VM down, takes it out of the cluster, and deletes on both hosts: the unit's store with all files of the VM, the branches
@@ -676,6 +676,11 @@ examples.
 	Each such disk gets the newest image that the unit has of it. A disk of which the unit has no image is taken out of the definition.
 	The definition from before is kept as _DOMAIN_.xml.before-force-_TIME_, and Pacemaker is told to try again. No file is deleted. But
 	once the VM has written to an image, an overlay of that image on the other host no longer fits it.
+
+	If two images of a disk may be the right one, the command names them, and changes nothing.
+
+	*--image* _FILE_
+		Start the disk that has this image from it, as it is now, and from no image above it.
 
 *discard-fork* _UNIT_
 	Resolves a fork, in which each host has written data that the other lacks. The command gives up this host's version of the data, its branch.

@@ -22,6 +22,7 @@
 #include "ra/vm/domain_states.h"
 #include "ra/vm/monitor/lasting.h"
 #include "vm/running/connect.h"
+#include "vm/disks/volume.h"
 
 #define RETRY_PAUSE_MS 250
 #define KEEPALIVE_INTERVAL_S 3
@@ -285,4 +286,11 @@ const char *vm_files_at(const struct vm *vm)
 	bool mounted = vm->files[0] && statfs(vm->directory, &fs) == 0 &&
 		       fs.f_type == FUSE_SUPER_MAGIC && access(vm->files, R_OK | X_OK) == 0;
 	return mounted ? vm->files : vm->directory;
+}
+
+struct records *vm_read_records(const struct vm *vm, virConnectPtr conn)
+{
+	bool is_saved = vm->directory[0] && vt_path_inside(vm->config, vm->directory);
+	return records_read(vt_disks_with_volumes(conn, vm->directory, vm_files_at(vm)),
+			    is_saved ? vm->directory : NULL, vm->config);
 }

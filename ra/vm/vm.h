@@ -12,7 +12,7 @@
 #include "ra/ocf/guard.h"
 #include "ra/ocf/ocf.h"
 #include "vm/running/live.h"
-#include "vm/disks/saved.h"
+#include "vm/inventory/records.h"
 #include "vm/running/domain.h"
 
 /* the persistent definition, with its passwords */
@@ -169,5 +169,10 @@ enum ocf_code vm_stop(struct vm *vm);
  * very many files the VM would not start in time.
  */
 const char *vm_files_at(const struct vm *vm);
+/*
+ * Reads the VM's records. It has an inventory only if its definition is in the unit, because
+ * nothing is saved otherwise. conn resolves volumes, and may be NULL.
+ */
+struct records *vm_read_records(const struct vm *vm, virConnectPtr conn);
 
 #endif

@@ -113,7 +113,7 @@ COMMAND(lost, "lost", GROUP_FAILURE, "HOST", "yes dry-run",
 	.miscount = "name the one host that is lost; `crm_node -l` lists the hosts")
 COMMAND(force_primary, "force-primary", GROUP_FAILURE, "UNIT", "yes",
 	"use this host's data although it may not be the newest", .root = true)
-COMMAND(force_start, "force-start", GROUP_FAILURE, "UNIT", "yes",
+COMMAND(force_start, "force-start", GROUP_FAILURE, "UNIT", "yes image=FILE",
 	"start the VM although some of its data is not in the unit", .root = true)
 COMMAND(discard_fork, "discard-fork", GROUP_FAILURE, "UNIT",
 	"even-so yes list brief ranges delete=BRANCH export=BRANCH output=FILE unit-dir=DIR",

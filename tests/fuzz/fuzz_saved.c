@@ -2,16 +2,14 @@
 /* The saved definition of a domain: any bytes as the file, and any bytes as what is saved in it. */
 #include "tests/fuzz/fuzz.h"
 
-#include "vm/disks/disks.h"
 #include "vm/definition/portable.h"
+#include "vm/inventory/comment.h"
 
 #define NOWHERE "/nonexistent/vm"
 
 static void read_file(const char *text)
 {
 	static struct vm_saved saved;
-	static struct vm_changes changes;
-	static struct vm_refusal refusal;
 	vm_saved_free(&saved);
 	vm_saved_parse(text, &saved);
 	require(saved.xml_len <= strlen(text) && saved.unused_count <= saved.unused_room &&
@@ -23,10 +21,13 @@ static void read_file(const char *text)
 		memchr(saved.former, '\0', sizeof saved.former));
 	for (unsigned i = 0; i < saved.disk_count; i++)
 		require(vm_saved_disk(&saved, saved.disk[i].target) == &saved.disk[i]);
-	char *xml = vm_disks_choose_images(text, NOWHERE, NOWHERE, &saved, &changes, &refusal);
-	require((xml != NULL) == (refusal.why.code == 0));
-	require(!xml || changes.count > 0 || strcmp(xml, text) == 0);
-	free(xml);
+	struct images *images = images_new(&(struct vt_disks){.directory = NOWHERE, .at = NOWHERE});
+	struct inventory *inventory = inventory_new();
+	inventory_derive(inventory, images, &saved);
+	for (const struct inventory_disk *disk = inventory->disks; disk; disk = disk->next)
+		require(disk->id && disk->top->path[0]);
+	inventory_free(inventory);
+	images_free(images);
 }
 
 /* Takes n bytes off the text for a path; an empty one is none. */

@@ -1,8 +1,8 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2016,SC2154 # sourced by run after lib/test.sh
 # Guest: sector
-# A VM is defined again from the file that it was made of, as a playbook does, while it runs on the overlay of a snapshot. Status says so,
-# and a takeover goes on with the overlay.
+# A VM is defined again from the file that it was made of, as a playbook does, while it runs on the overlay of a snapshot. It stays green,
+# because a takeover goes on with the overlay.
 
 # shellcheck source=SCRIPTDIR/lib/ready.sh
 . "$test_home/lib/ready.sh"
@@ -14,8 +14,7 @@ need "the guest writes to its overlay" goes_on 30
 need "the kept file is defined again" virsh_on "$host" define /run/world/kept.xml
 need "the unit has saved that" wait_for 30 is_saved "$host"
 need "the hosts have judged" judged "$host"
-check "status names the overlay" is_named 'vm1.update'
-check "a restart is refused" says 1 'would lose data.*import-disk vm1 vda' on "$host" vmtwin restart vm1
+check "both are green" becomes_green
 need "the guest writes more" goes_on 10
 need "$host loses power" lab power-cut "$lab_name" "$host"
 need "the guest reads back" read_back $((reads + 1))

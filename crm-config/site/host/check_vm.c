@@ -7,6 +7,7 @@
 #include "base/paths.h"
 #include "crm-config/site/host/parts.h"
 #include "vm/running/live.h"
+#include "vm/disks/restoring.h"
 
 static void check_machine(const struct host_audit *j, const struct vt_unitconf *u,
 			  const struct host_domain *d)
@@ -194,6 +195,31 @@ static void check_snapshot(const struct host_audit *j, const struct vt_unitconf 
 			       vt_snapshot_text(snapshot, u->name, time(NULL), text));
 }
 
+/* Neither keeps the VM from starting, but each is work of a person that the VM does not have. */
+static void check_leftovers(const struct host_audit *j, const struct vt_unitconf *u,
+			    const struct host_domain *d)
+{
+	const char *unused = VT_WORD("%s/" VM_UNUSED_DIR, u->directory);
+	if (d->unsaved)
+		host_report_unready(j, VT_READY_DOUBT, VT_READY_HOST,
+				    VT_SHELL("virsh", "undefine",
+					     vt_domain(d->libvirt_uuid, u->domain), "--keep-nvram",
+					     "--keep-tpm", "--snapshots-metadata",
+					     "--checkpoints-metadata"),
+				    "libvirt's definition of domain %s was changed on %s, and the "
+				    "unit does not have that change; if you want it, make it again "
+				    "on the host that is PRIM, and then drop this copy",
+				    u->domain, host_here(j));
+	if (d->abandoned[0])
+		host_report_unready(
+		    j, VT_READY_DOUBT, VT_READY_HOST, "",
+		    "domain %s no longer uses %.300s, which has data that its guest "
+		    "wrote after a snapshot; copy what you need of it, and then put "
+		    "it aside on the host that is PRIM: `%s`",
+		    u->domain, d->abandoned,
+		    VT_SHELL("mkdir", "-p", unused, VT_AND, "mv", d->abandoned, unused));
+}
+
 void host_check_domain(const struct host_audit *j, unsigned number, const struct host_domain *d)
 {
 	const struct vt_unitconf *u = &j->f->unit[number];
@@ -230,12 +256,7 @@ void host_check_domain(const struct host_audit *j, unsigned number, const struct
 	host_check_vdisks(j, number, d);
 	host_check_needs(j, u, d);
 	check_secrets(j, u, d);
-	if (d->unsaved)
-		host_report_unready(j, VT_READY_NO, VT_READY_DATA, "",
-				    "domain %s was changed in libvirt on %s while it is off, and "
-				    "the other host would start it without that change; start it "
-				    "there, which saves the change",
-				    u->domain, host_here(j));
+	check_leftovers(j, u, d);
 	if (d->refused[0])
 		host_report_unready(j, VT_READY_NO, VT_READY_DATA, "", "%s", d->refused);
 	if (d->namesake[0])

@@ -6,8 +6,6 @@
 #include <stdlib.h>
 #include <unistd.h>
 
-#include "base/conf/trust.h"
-#include "base/os/read_file.h"
 #include "base/text/shell.h"
 #include "base/text/xml.h"
 #include "crm-config/site/host/parts.h"
@@ -16,6 +14,11 @@
 #include "vm/disks/volume.h"
 #include "vm/running/dirty_layer.h"
 #include "vm/snapshot/files.h"
+#include "base/text/advice.h"
+#include "vm/inventory/edits.h"
+#include "vm/snapshot/overlays.h"
+#include "base/report/moving.h"
+#include "vm/running/tending.h"
 
 /* A mirrored unit's definition is read from the store, because its directory may not be mounted. */
 static void path_of(const struct vt_unitconf *u, const char *config, char path[HOST_DEFINITION_MAX])
@@ -31,80 +34,95 @@ static void path_of(const struct vt_unitconf *u, const char *config, char path[H
 		snprintf(path, HOST_DEFINITION_MAX, "%s/data/%s.xml", u->store, u->domain);
 }
 
-/*
- * Reads and parses the definition. Returns its text, which the caller frees, or NULL with the
- * reason in d->problem.
- */
-static char *read_file(const char *path, struct host_domain *d)
+/* Returns true if the unit's definition can be read and parsed; else d->problem says why not. */
+static bool take_file(const struct records *r, struct host_domain *d)
 {
-	struct vt_fail doubt = {.code = 0}, fail = {.code = 0};
-	int fd = vt_trust_open(path, &doubt, NULL);
-	if (fd >= 0)
-		close(fd);
-	d->doubted = doubt.code != 0;
-	char *text = malloc(VT_XML_MAX);
-	int rc = -ENOMEM;
-	if (text)
-		rc = vt_read_file(path, text, VT_XML_MAX, &fail);
-	if (rc == 0)
-		rc = host_domain_parse(d, text, &fail);
-	if (rc == 0)
-		return text;
+	struct vt_fail fail = r->why;
+	d->doubted = r->doubt.code != 0;
+	if (r->xml && host_domain_parse(d, r->xml, &fail) == 0)
+		return true;
 	vt_xml_copy(d->problem, sizeof d->problem,
-		    rc == -ENOENT || !text ? strerror(-rc) : fail.text);
-	d->spoilt = rc == -EINVAL;
-	free(text);
-	return NULL;
+		    fail.code == -ENOENT ? strerror(ENOENT) : fail.text);
+	d->spoilt = fail.code == -EINVAL;
+	return false;
 }
 
 /*
  * Returns the first missing TPM or NVRAM state, or NULL. Other missing files are reported with
  * their disk or need.
  */
-static const char *lost_state(const struct vt_unitconf *u, struct def_vm *def,
-			      const struct vm_saved *saved)
+static const char *lost_state(const struct records *r, struct def_vm *def)
 {
-	const struct vt_disks store = {.directory = u->directory,
-				       .at = VT_WORD("%s/data", u->store)};
-	if (saved->states.count == 0)
+	if (r->inventory->states.count == 0)
 		return NULL;
-	const struct vm_missing_file *lack = vm_find_missing_files(def, store, saved);
+	const struct vm_missing_file *lack =
+	    vm_find_missing_files(def, r->where, &r->inventory->states);
 	while (lack && !lack->state)
 		lack = lack->next;
 	return lack ? lack->name : NULL;
 }
 
-/*
- * Reads the agent's record in the saved definition, and notes in d why the agent would refuse a
- * start. Returns true if this host saved the file and it is intact. The agent then uses libvirt's
- * own definition, which may be newer.
- */
-static bool take_record(const struct vt_unitconf *u, const char *text, const char *persistent,
-			struct host_domain *d)
+/* Notes in d why the agent would refuse a start. unclear is why records_choose() has refused. */
+static void find_refusal(const struct vt_unitconf *u, const struct records *r, const char *unclear,
+			 struct host_domain *d)
 {
-	struct vm_saved saved;
-	char host[VT_HOST_NAME_MAX + 1];
-	vm_saved_host(host);
-	vm_saved_parse(text, &saved);
-	bool here = strcmp(saved.host, host) == 0, intact = saved.intact;
-	const struct vm_disk *outside = here ? NULL : vm_saved_outside(&saved);
-	if (outside)
+	const struct inventory_disk *outside = inventory_outside(r->inventory);
+	DEF_AUTO struct def_vm def = def_read(r->xml);
+	const char *lost = lost_state(r, &def);
+	if (outside && !records_ran_here(r))
 		snprintf(d->refused, sizeof d->refused,
 			 "disk %.31s of domain %.100s is not mirrored: its newest data, in %.200s, "
 			 "is only on %.64s",
-			 outside->target, u->domain, outside->outside, saved.host);
-	DEF_AUTO struct def_vm def = def_read(text);
-	const char *lost = d->refused[0] ? NULL : lost_state(u, &def, &saved);
-	if (lost)
+			 outside->target, u->domain, outside->outside, r->inventory->host);
+	else if (lost)
 		snprintf(d->refused, sizeof d->refused,
 			 "the TPM or NVRAM of domain %.100s is gone: %.200s and its copy are "
 			 "missing; restore it, or give it up by `vmtwin force-start %s`",
 			 u->domain, lost, u->name);
-	/* While the VM runs, the agent saves each change within a moment. */
-	d->unsaved = saved.off && !d->running && persistent &&
-		     vm_saved_is_older(&saved, text, host, persistent);
-	vm_saved_free(&saved);
-	return here && intact;
+	else if (r->unclear.target)
+		vt_message(d->refused, sizeof d->refused,
+			   "%s; to choose, run `vmtwin force-start %s`", unclear, u->name);
+}
+
+/* Returns true while an agent gives libvirt the definition for a start or a live move. */
+static bool is_coming(const struct vt_unitconf *u)
+{
+	int lock = vm_tending_lock(u->name, 0);
+	if (lock >= 0)
+		close(lock);
+	return lock == -EWOULDBLOCK || vt_moving_is_locked(u->name, NULL);
+}
+
+/*
+ * Returns the definition with which the agent would start the VM here, which the caller frees. A VM
+ * that runs here may have changed a moment ago, and would be started here only after a shutdown.
+ */
+static char *next_definition(const struct vt_unitconf *u, struct records *r, const char *persistent,
+			     const char *live, struct host_domain *d)
+{
+	struct vt_fail why = {.code = 0};
+	const char *truth = live && persistent ? persistent : r->xml;
+	if (live) {
+		DEF_AUTO struct def_vm running = def_read(live);
+		DEF_AUTO struct def_vm defined = def_read(truth);
+		records_follow(r, (struct records_report){.live = &running, .defined = &defined});
+	} else {
+		d->unsaved = records_edit_of(r, persistent) != RECORDS_UNEDITED && !is_coming(u);
+	}
+	char *xml =
+	    records_choose(r, truth, live ? RECORDS_RESTART_AHEAD : RECORDS_TAKEOVER_AHEAD, &why);
+	find_refusal(u, r, why.text, d);
+	if (xml)
+		return xml;
+	return g_strdup(truth);
+}
+
+static void take_snapshot(const struct records *r, struct host_domain *d)
+{
+	const char *abandoned = snapshot_abandoned_overlay(r);
+	d->unfinished = vm_unfinished_job(r->where.at);
+	d->snapshot = snapshot_inspect(r);
+	vt_xml_copy(d->abandoned, sizeof d->abandoned, abandoned ? abandoned : "");
 }
 
 static void inspect_definition(struct host_libvirt *l, const struct vt_unitconf *u, const char *xml,
@@ -132,21 +150,21 @@ void host_inspect_domain(struct host_libvirt *l, const struct vt_unitconf *u, co
 	struct vt_fail fail;
 	path_of(u, config, path);
 	host_libvirt_domain(l, u->domain, d, &persistent, &live);
-	char *file = read_file(path, d);
-	if (!u->drbd) {
-		d->unfinished = vm_unfinished_job(VT_WORD("%s/data", u->store));
-		d->snapshot = snapshot_inspect(VT_WORD("%s/data", u->store));
-	}
-	d->source = file ? HOST_S_FILE : HOST_S_NONE;
-	d->unfilled = !u->drbd && !persistent && access(path, F_OK) != 0 && errno == ENOENT;
-	bool saved_here = file && take_record(u, file, persistent, d);
-	const char *xml = file;
-	if (persistent && (!file || saved_here)) {
-		xml = persistent;
-		d->disks = d->needs = 0;
-		int rc = host_domain_parse(d, persistent, &fail);
-		d->source = rc == 0 ? HOST_S_LIBVIRT : HOST_S_NONE;
-	}
+	RECORDS_AUTO struct records *records =
+	    records_in_store(u, path, host_libvirt_connection(l));
+	bool has_file = take_file(records, d);
+	d->unfilled = !u->drbd && !persistent && records->why.code == -ENOENT;
+	g_autofree char *xml = NULL;
+	if (has_file && !u->drbd)
+		xml = next_definition(u, records, persistent, live, d);
+	else
+		xml = g_strdup(has_file ? records->xml : persistent);
+	if (!u->drbd)
+		take_snapshot(records, d);
+	d->disks = d->needs = 0;
+	d->source = HOST_S_NONE;
+	if (xml && host_domain_parse(d, xml, &fail) == 0)
+		d->source = has_file && !live ? HOST_S_FILE : HOST_S_LIBVIRT;
 	if (xml && d->source != HOST_S_NONE)
 		inspect_definition(l, u, xml, false, d);
 	if (d->running)
@@ -157,7 +175,6 @@ void host_inspect_domain(struct host_libvirt *l, const struct vt_unitconf *u, co
 		d->has_dirty_layer = has_dirty_layer(l, u);
 	if (live)
 		vm_only_copy_query(host_libvirt_connection(l), u, &d->only_copy);
-	free(file);
 	free(persistent);
 	free(live);
 	host_inspect_needs(u, d);

@@ -216,12 +216,14 @@ struct host_domain {
 	bool unanswered;	/* libvirt did not answer for some need */
 	bool run_full;		/* vt_run_dir_is_full() */
 	bool fuse_forbidden;	/* SELinux keeps QEMU from the files in a unit's mount */
-	bool unsaved;		/* libvirt's definition was changed while the VM is off */
+	bool unsaved;		/* this host's libvirt has an edit that the unit lacks */
 	const char *unfinished; /* "restore" or "revert" is half done; NULL: neither */
 	struct vt_snapshot snapshot;
-	bool being_restored; /* it is certain that the command is still at work */
+	char abandoned[VT_PATH_MAX]; /* snapshot_abandoned_overlay(); "": there is none */
+	bool being_restored;	     /* it is certain that the command is still at work */
 	struct vm_only_copy only_copy;
-	char refused[500]; /* data is missing, by the record in the saved definition; "": none is */
+	char
+	    refused[500]; /* why the agent would refuse a start, by the records; "": it would not */
 	/* The first file that it needs, and the first medium, on a share that does not answer. */
 	struct host_hanging {
 		char path[VT_PATH_MAX]; /* "": there is none */

@@ -40,7 +40,10 @@ static void judge(struct ready_site *site, struct work *w, struct host_libvirt *
 	w->host.own.zone = vt_zone_here();
 	host_inspect_memory(&w->host.vms.memory);
 	for (unsigned i = 0; i < site->units; i++) {
-		ready_tend(host_libvirt_connection(libvirt), &site->unit[i]);
+		/* The unit keeps no records of a VM whose resource names another definition. */
+		if (!site->resource[i].config[0])
+			ready_tend(host_libvirt_connection(libvirt), &site->unit[i],
+				   site->resource[i].disabled);
 		host_inspect_domain(libvirt, &site->unit[i], site->resource[i].config,
 				    &w->domain[i]);
 		w->domain[i].being_restored =

@@ -10,8 +10,15 @@
 #include "vm/running/dirty_layer.h"
 #include "vm/running/qemu_proc.h"
 #include "vm/running/tending.h"
+#include "base/os/domain_files.h"
+#include "base/report/unit_log.h"
+#include "base/unit_paths.h"
+#include "vm/definition/portable.h"
+#include "vm/disks/restoring.h"
+#include "vm/inventory/edits.h"
 
 #define WORKER_MS 500
+#define DEFINITION (VIR_DOMAIN_XML_INACTIVE | VIR_DOMAIN_XML_SECURE)
 
 /* The unit's directory is entered only if its worker has just answered that it would not wait. */
 static bool is_writable_here(const struct vt_unitconf *unit)
@@ -33,28 +40,89 @@ static void seal(void *unit, const struct vt_layer *layer, enum vm_dirt dirt)
 		vm_dirty_guard(layer, dirt, &ignored);
 }
 
-static void seal_defined(virConnectPtr conn, const struct vt_unitconf *unit, struct vt_disks where)
+static void seal_defined(virDomainPtr dom, const struct vt_unitconf *unit, struct vt_disks where)
 {
-	virDomainPtr dom = virDomainLookupByName(conn, unit->domain);
-	if (!dom)
-		return;
 	DEF_AUTO struct def_vm def = def_query(dom, VIR_DOMAIN_XML_INACTIVE);
-	virDomainFree(dom);
 	struct vt_walk walk = vt_layers_of(&def, where);
 	for (const struct vt_layer *l; (l = vt_layers_next(&walk));)
 		seal((void *)unit, l, vm_dirt_of(l, false));
 }
 
-void ready_tend(virConnectPtr conn, const struct vt_unitconf *unit)
+/* ---- the records ----------------------------------------------------------------------------- */
+
+/* Returns true if libvirt has no edit, and another definition than the unit. */
+static bool is_outdated(const struct records *r, const char *libvirts)
+{
+	DEF_AUTO struct def_vm ours = def_read(r->xml);
+	DEF_AUTO struct def_vm theirs = def_read(libvirts);
+	return r->comment.intact && !r->inventory->running && ours.valid &&
+	       strcmp(ours.uuid, theirs.uuid) == 0 &&
+	       !vm_portable_same(r->xml, strlen(r->xml), libvirts) &&
+	       records_edit_of(r, libvirts) == RECORDS_UNEDITED;
+}
+
+static void settle(virDomainPtr dom, const struct vt_unitconf *unit)
+{
+	struct vt_fail fail = {.code = 0};
+	RECORDS_AUTO struct records *r =
+	    records_of_unit(unit, unit->directory, virDomainGetConnect(dom));
+	if (records_lock(r, 0, &fail) < 0 || vm_is_half_restored(unit->directory))
+		return;
+	g_autofree char *libvirts = virDomainGetXMLDesc(dom, DEFINITION);
+	bool is_edited = records_edit_of(r, libvirts) == RECORDS_EDITED;
+	if (!libvirts || records_settle(r, libvirts, RECORDS_START) < 0)
+		return;
+	if (is_edited)
+		vt_unit_log_add(VT_UNIT_LOG(unit->name),
+				"the VM's definition was changed in libvirt, and is saved");
+	if (is_outdated(r, libvirts))
+		records_define(r, dom, &fail);
+}
+
+/* After a takeover the start does all this, and must not wait for it. */
+static void keep_records(virDomainPtr dom, const struct vt_unitconf *unit, bool runs, bool disabled)
+{
+	uint64_t sum = records_libvirt_sum(unit->domain);
+	g_autofree char *libvirts = NULL;
+	if (dom)
+		libvirts = virDomainGetXMLDesc(dom, DEFINITION);
+	RECORDS_AUTO struct records *r =
+	    records_of_unit(unit, VT_WORD("%s/data", unit->store), NULL);
+	if (!r->xml || (dom && !libvirts))
+		return;
+	if (records_edit_of(r, libvirts) == RECORDS_UNEDITED)
+		records_note_unedited(unit->domain, sum);
+	bool is_takeover = r->inventory->running && !records_ran_here(r) && !disabled;
+	if (!dom || runs || is_takeover)
+		return;
+	if ((records_are_unsettled(r, libvirts) || is_outdated(r, libvirts)) &&
+	    is_writable_here(unit))
+		settle(dom, unit);
+}
+
+/* A failed lookup would leave an error in libvirtd's log. */
+static virDomainPtr find_domain(virConnectPtr conn, const char *name)
+{
+	if (access(VT_WORD(VT_DEFINED_DIR "/%s.xml", name), F_OK) != 0)
+		return NULL;
+	return virDomainLookupByName(conn, name);
+}
+
+void ready_tend(virConnectPtr conn, const struct vt_unitconf *unit, bool disabled)
 {
 	const struct vt_disks where =
 	    vt_disks_with_volumes(conn, unit->directory, VT_WORD("%s/data", unit->store));
 	int lock = vm_tending_lock(unit->name, 0);
 	if (lock < 0)
 		return;
-	if (qemu_proc_find(unit->domain) == 0)
-		seal_defined(conn, unit, where);
-	else
+	virDomainPtr dom = find_domain(conn, unit->domain);
+	bool runs = qemu_proc_find(unit->domain) != 0 || (dom && virDomainIsActive(dom) != 0);
+	keep_records(dom, unit, runs, disabled);
+	if (runs)
 		vm_each_running_layer(unit->domain, where, seal, (void *)unit);
+	else if (dom)
+		seal_defined(dom, unit, where);
+	if (dom)
+		virDomainFree(dom);
 	close(lock);
 }

@@ -11,9 +11,11 @@
 #include "base/conf/unitconf.h"
 
 /*
- * Seals the dirty images on which `virsh start` would start the VM, or has started it. It changes
- * nothing unless this host is the primary. What fails is tried again at the next call.
+ * Keeps the records of a VM that is off in step with this host's libvirt, and seals the dirty
+ * images on which `virsh start` would start the VM, or has started it. It changes the unit only if
+ * this host is the primary. What fails is tried again at the next call. `disabled` says that the
+ * cluster is not about to start the VM.
  */
-void ready_tend(virConnectPtr conn, const struct vt_unitconf *unit);
+void ready_tend(virConnectPtr conn, const struct vt_unitconf *unit, bool disabled);
 
 #endif

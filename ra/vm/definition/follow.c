@@ -76,25 +76,21 @@ static char *receive(int fd, const char **end)
 	return NULL;
 }
 
-static void save(const struct vm *vm, struct vm_kept *kept, struct reports *reports,
+static void save(const struct vm *vm, struct records *records, struct reports *reports,
 		 const char *xml, const char *end)
 {
 	const char *live = xml + strlen(xml) + 1, *backup = live + strlen(live) + 1;
+	const struct vm_libvirt_xml reported = {.xml = xml, .live = live, .backup = backup};
 	if (!vm_directory_is_here(vm->directory))
 		return;
-	int at = vm_open_directory(vm->config);
-	/* The lock keeps out an earlier call that hangs in a write and continues later. */
-	if (at < 0 || flock(at, LOCK_EX | LOCK_NB) != 0)
-		return;
-	const struct vm_libvirt_xml reported = {.xml = xml, .live = live, .backup = backup};
-	const struct vm_saved *saved = vm_definition_save(kept, at, &reported);
-	vm_unmirrored_report(vm, live, saved, reports->unmirrored);
+	bool saved = vm_definition_save(vm, records, &reported, &reports->definition);
+	vm_unmirrored_report(vm, live, records->inventory, reports->unmirrored);
 	bool all = vm_history_save(vm, backup + strlen(backup) + 1, end, reports->history);
 	vm_tpm_save(vm, live, &reports->tpm);
 	DEF_AUTO struct def_vm def = def_read(live);
 	vm_spare_list(&def, vm->directory, &reports->states);
 	vm_states_keep(vm, &reports->states);
-	reports->followed = all && vm_definition_is_saved(kept) ? VM_SAVED : VM_UNSAVED;
+	reports->followed = all && saved ? VM_SAVED : VM_UNSAVED;
 	for (int i = 0; i < VM_KINDS; i++)
 		if (reports->history[i].level && strcmp(reports->history[i].level, "warning") == 0)
 			reports->followed = VM_UNSAVED;
@@ -109,13 +105,14 @@ static void run_child(const struct vm *vm, struct reports *reports, int fd)
 		reports->followed = VM_UNSETTLED;
 		_exit(0);
 	}
-	struct vm_kept *kept = vm_definition_begin_save(vm, &reports->definition);
-	if (!kept || send(fd, "", 1, MSG_NOSIGNAL) != 1)
+	struct records *records = vm_definition_begin_save(vm, &reports->definition);
+	if (!records || send(fd, "", 1, MSG_NOSIGNAL) != 1)
 		_exit(1);
 	const char *end;
 	char *texts = receive(fd, &end);
 	if (texts)
-		save(vm, kept, reports, texts, end);
+		save(vm, records, reports, texts, end);
+	records_free(&records);
 	vm_dirty_watch(vm, &reports->conditions);
 	_exit(0);
 }

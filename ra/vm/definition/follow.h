@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * Keeps the unit's copy of the domain up to date with libvirt on the host that runs the VM: its
- * definition (ra/vm/definition/definition.h), its snapshots and checkpoints
+ * definition and inventory (ra/vm/definition/definition.h), its snapshots and checkpoints
  * (ra/vm/history/history.h), the state of its TPM and its NVRAM (ra/vm/storage/states.h). The
  * caller talks to libvirt, and a child process writes the files, because that may hang.
  */

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 
 #include "ra/vm/history/history.h"
+#include "vm/disks/disks.h"
 
 /* Percent of start's time limit. Checkpoints that are not verified by then stay as they are. */
 #define VERIFY_SHARE 60
@@ -65,15 +66,55 @@ static void forget_all(struct vm *vm, virDomainPtr dom)
 const struct vm_kind vm_checkpoints = {"checkpoints", "checkpoint", send_all,
 				       NULL,	      redefine,	    forget_all};
 
-/*
- * Deletes the checkpoint with its bitmaps, or else only its metadata. The bitmaps may be missing:
- * QEMU writes new ones when it closes the image, and had no time for that.
- */
-static bool delete (virDomainCheckpointPtr checkpoint)
+/* Returns the checkpoint's XML as that of one which has only this disk, and no parent. */
+static char *with_one_disk(const char *xml, unsigned number)
 {
-	return virDomainCheckpointDelete(checkpoint, 0) == 0 ||
-	       virDomainCheckpointDelete(checkpoint, VIR_DOMAIN_CHECKPOINT_DELETE_METADATA_ONLY) ==
-		   0;
+	char *text = NULL;
+	xmlDoc *doc = vt_xml_read(xml);
+	xmlNode *root = doc ? xmlDocGetRootElement(doc) : NULL;
+	const xmlNode *disks = vt_xml_child(root, "disks");
+	unsigned count = 0;
+	vt_xml_drop(vt_xml_child(root, "parent"));
+	for (xmlNode *disk = disks ? disks->children : NULL; disk; disk = disk->next) {
+		if (!vt_xml_is(disk, "disk") || count++ == number)
+			continue;
+		vt_xml_set(disk, "checkpoint", "no");
+		xmlUnsetProp(disk, BAD_CAST "bitmap");
+	}
+	if (number < count)
+		text = vm_disks_format_xml(doc);
+	xmlFreeDoc(doc);
+	return text;
+}
+
+/*
+ * libvirt deletes no bitmap of a checkpoint if one of them is missing: QEMU may have had no time to
+ * write it, and a raw image has none. The others would keep their disks from growing, and their
+ * name from being used again.
+ */
+static void delete_bitmaps(virDomainPtr dom, const char *xml)
+{
+	char *one;
+	for (unsigned number = 0; (one = with_one_disk(xml, number)); number++) {
+		virDomainCheckpointPtr part =
+		    virDomainCheckpointCreateXML(dom, one, VIR_DOMAIN_CHECKPOINT_CREATE_REDEFINE);
+		free(one);
+		if (!part)
+			continue;
+		if (virDomainCheckpointDelete(part, 0) != 0)
+			virDomainCheckpointDelete(part, VIR_DOMAIN_CHECKPOINT_DELETE_METADATA_ONLY);
+		virDomainCheckpointFree(part);
+	}
+}
+
+static bool delete (virDomainPtr dom, virDomainCheckpointPtr checkpoint, const char *xml)
+{
+	if (virDomainCheckpointDelete(checkpoint, 0) == 0)
+		return true;
+	if (virDomainCheckpointDelete(checkpoint, VIR_DOMAIN_CHECKPOINT_DELETE_METADATA_ONLY) != 0)
+		return false;
+	delete_bitmaps(dom, xml);
+	return true;
 }
 
 void vm_checkpoints_verify(struct vm *vm, virDomainPtr dom)
@@ -100,7 +141,7 @@ void vm_checkpoints_verify(struct vm *vm, virDomainPtr dom)
 		if (valid) {
 			virDomainCheckpointFree(valid);
 		} else if (xml && virGetLastErrorCode() == VIR_ERR_CHECKPOINT_INCONSISTENT) {
-			bool deleted = delete (all[i]);
+			bool deleted = delete (dom, all[i], xml);
 			vm_log_to_both(vm, "notice",
 				       "checkpoint %s of domain %s %s: the VM did not shut down in "
 				       "order, so the next backup must be a full one",

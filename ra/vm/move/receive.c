@@ -26,6 +26,7 @@
 #include "ra/vm/stop/shutdown.h"
 #include "ra/vm/storage/tpm.h"
 #include "vm/trial/record.h"
+#include "vm/inventory/edits.h"
 
 /* Time for an earlier move's agent to exit, and for the source's first message. */
 #define BEGIN_MS 8000
@@ -101,6 +102,7 @@ static int define(struct vm *vm, struct vt_fail *fail)
 	free(xml);
 	if (!vm->dom)
 		return fail->code = -EIO;
+	records_note_unedited(vm->domain, records_libvirt_sum(vm->domain)); /* the move may fail */
 	if (vm_tpm_bind(vm, vm->dom) != OCF_SUCCESS)
 		return vt_fail(fail, -EIO, "%s", ocf_reason());
 	return 0;

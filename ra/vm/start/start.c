@@ -17,7 +17,6 @@
 #include "base/text/shell.h"
 #include "ra/vm/vm.h"
 #include "ra/vm/definition/choose.h"
-#include "vm/disks/disks.h"
 #include "vm/files/file.h"
 #include "vm/definition/genid.h"
 #include "vm/disks/media.h"
@@ -69,44 +68,6 @@ virDomainPtr vm_define(struct vm *vm, const char *xml, struct vt_fail *fail)
 }
 
 /*
- * Returns the XML with the images that hold the newest data, and takes over xml. On failure it
- * prints the exit reason, sets *code and returns NULL.
- */
-static char *fit_disks(const struct vm *vm, char *xml, const struct vm_saved *saved,
-		       enum ocf_code *code)
-{
-	if (!vm->directory[0])
-		return xml;
-	struct vm_changes changes;
-	struct vm_refusal refusal;
-	guard_doing(vm->note, "looking at the images in %s", vm->directory);
-	char *files = vm_volumes_as_files(vm, xml);
-	char *fitting = vm_disks_choose_images(files ? files : xml, vm->directory, vm_files_at(vm),
-					       saved, &changes, &refusal);
-	free(files);
-	if (fitting && changes.revert.disk[0])
-		vm_log_to_both(vm, "notice",
-			       "disk %s of domain %s is %s, as its definition says now; what the "
-			       "VM wrote to %s is not used any more",
-			       changes.revert.disk, vm->domain, changes.revert.to,
-			       changes.revert.from);
-	if (fitting && changes.count == 0) {
-		free(fitting);
-		return xml;
-	}
-	free(xml);
-	if (!fitting)
-		*code = vm_refuse(vm, &refusal);
-	for (unsigned i = 0; fitting && i < changes.count; i++)
-		vm_log_to_both(vm, "warning",
-			       "disk %s of domain %s is %s, which has newer data than %s, although "
-			       "%s does not name it",
-			       changes.change[i].disk, vm->domain, changes.change[i].to,
-			       changes.change[i].from, vm->config);
-	return fitting;
-}
-
-/*
  * Gives the VM a new generation id for the last era that began without writes which the guest may
  * have flushed. Takes over xml, and returns the XML to use.
  */
@@ -134,22 +95,14 @@ static char *renew_genid(const struct vm *vm, char *xml)
  * Defines the domain from its mirrored XML. known is the domain as libvirt knows it, or NULL. On
  * failure it prints the exit reason, sets *code and returns NULL.
  */
-static virDomainPtr define(struct vm *vm, virDomainPtr known, struct vm_saved *saved,
+static virDomainPtr define(struct vm *vm, virDomainPtr known, struct records *records,
 			   enum ocf_code *code)
 {
 	struct vt_fail fail = {.code = 0};
-	if (!vm->config[0]) {
-		*code =
-		    ocf_fail(vm->unit ? OCF_ERR_INSTALLED : OCF_ERR_CONFIGURED,
-			     "the XML of domain %s is unknown: %s", vm->domain, vm->conf_problem);
-		return NULL;
-	}
-	char *xml = vm_choose_definition(vm, known, saved, code);
-	if (xml)
-		xml = fit_disks(vm, xml, saved, code);
+	char *xml = vm_choose_definition(vm, records, known, code);
 	if (!xml)
 		return NULL;
-	enum ocf_code restored = vm_states_restore(vm, xml, saved);
+	enum ocf_code restored = vm_states_restore(vm, xml, records);
 	if (restored != OCF_SUCCESS) {
 		*code = restored;
 		free(xml);
@@ -173,17 +126,6 @@ static virDomainPtr define(struct vm *vm, virDomainPtr known, struct vm_saved *s
 		return NULL;
 	}
 	return dom;
-}
-
-/*
- * Returns true if the VM has been on another host since this libvirt knew it, if this libvirt never
- * knew it, or if that is unknown.
- */
-static bool is_stale(virDomainPtr known, const struct vm_saved *saved)
-{
-	char host[VT_HOST_NAME_MAX + 1];
-	vm_saved_host(host);
-	return !known || strcmp(saved->host, host) != 0;
 }
 
 /* Waits at most limit_ms until the domain runs, or somebody has paused it at once. */
@@ -329,16 +271,21 @@ enum ocf_code vm_start(struct ocf_run *run, struct guard_note *note, void *arg)
 	enum ocf_code refused = vm_refuse_half_restored(vm);
 	if (refused != OCF_SUCCESS)
 		return refused;
+	if (!vm->config[0])
+		return ocf_fail(vm->unit ? OCF_ERR_INSTALLED : OCF_ERR_CONFIGURED,
+				"the XML of domain %s is unknown: %s", vm->domain,
+				vm->conf_problem);
 	enum ocf_code renamed = OCF_SUCCESS;
 	virDomainPtr known = dom;
 	if (seen == VM_NONE)
 		known = vm_rename_back(vm, &renamed);
 	if (renamed != OCF_SUCCESS)
 		return renamed;
-	struct vm_saved saved = {.intact = false};
-	dom = define(vm, known, &saved, &code);
-	bool stale = is_stale(known, &saved);
-	vm_saved_free(&saved);
+	guard_doing(vm->note, "reading %s", vm->config);
+	RECORDS_AUTO struct records *records = vm_read_records(vm, vm->conn);
+	dom = define(vm, known, records, &code);
+	/* This libvirt's snapshots and checkpoints are old if the VM has been elsewhere since. */
+	bool stale = !known || !records_ran_here(records);
 	if (known)
 		virDomainFree(known);
 	vm->dom = dom;

@@ -32,19 +32,17 @@ void vm_states_keep(const struct vm *vm, const struct vm_states *states)
  * Returns true if the file is outside the unit, and the VM has since used the other host's file of
  * that name.
  */
-static bool is_outdated(const struct vm *vm, const char *path, const struct vm_saved *saved)
+static bool is_outdated(const struct vm *vm, const char *path, const struct records *r)
 {
-	char host[VT_HOST_NAME_MAX + 1];
 	const struct vt_disks where = {.directory = vm->directory, .at = vm->directory};
-	vm_saved_host(host);
-	return vt_layers_locate(where, path).place == VT_LOCAL && strcmp(saved->host, host) != 0 &&
-	       vm_states_have(&saved->states, path);
+	return vt_layers_locate(where, path).place == VT_LOCAL && !records_ran_here(r) &&
+	       vm_states_have(&r->inventory->states, path);
 }
 
-static enum ocf_code restore(const struct vm *vm, const char *path, const struct vm_saved *saved)
+static enum ocf_code restore(const struct vm *vm, const char *path, const struct records *r)
 {
 	bool missing = vm_spare_is_missing(path);
-	if (vm_spare_is_lost(vm->directory, path) && vm_states_have(&saved->states, path))
+	if (vm_spare_is_lost(vm->directory, path) && vm_states_have(&r->inventory->states, path))
 		return ocf_fail(vt_path_inside(path, vm->directory) ? OCF_ERR_CONFIGURED
 								    : OCF_ERR_GENERIC,
 				"the VM's TPM or NVRAM is gone: %s is missing, and so is its copy "
@@ -52,7 +50,7 @@ static enum ocf_code restore(const struct vm *vm, const char *path, const struct
 				". Put it back from a backup, then: pcs resource cleanup %s. To "
 				"start the VM without it: vmtwin force-start %s",
 				path, vm->directory, vm->run->instance, vm->unit);
-	if (!missing && !is_outdated(vm, path, saved))
+	if (!missing && !is_outdated(vm, path, r))
 		return OCF_SUCCESS;
 	int rc = vm_spare_restore(vm->directory, path);
 	if (rc < 0)
@@ -71,7 +69,7 @@ static enum ocf_code restore(const struct vm *vm, const char *path, const struct
 	return OCF_SUCCESS;
 }
 
-enum ocf_code vm_states_restore(const struct vm *vm, const char *xml, const struct vm_saved *saved)
+enum ocf_code vm_states_restore(const struct vm *vm, const char *xml, const struct records *r)
 {
 	DEF_AUTO struct def_vm def = def_read(xml);
 	struct vm_states all = {.count = 0};
@@ -80,6 +78,6 @@ enum ocf_code vm_states_restore(const struct vm *vm, const char *xml, const stru
 	if (vm->directory[0])
 		vm_spare_list(&def, vm->directory, &all);
 	for (unsigned i = 0; i < all.count && code == OCF_SUCCESS; i++)
-		code = restore(vm, all.path[i], saved);
+		code = restore(vm, all.path[i], r);
 	return code;
 }

@@ -11,6 +11,6 @@ void vm_states_keep(const struct vm *vm, const struct vm_states *states);
  * Restores missing or outdated TPM and NVRAM files from their spare copies, before a start from
  * xml. Returns OCF_SUCCESS, or an error code after printing the exit reason.
  */
-enum ocf_code vm_states_restore(const struct vm *vm, const char *xml, const struct vm_saved *saved);
+enum ocf_code vm_states_restore(const struct vm *vm, const char *xml, const struct records *r);
 
 #endif

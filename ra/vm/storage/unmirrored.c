@@ -3,12 +3,10 @@
 
 #include <stdio.h>
 
-#include "vm/disks/outside.h"
-
-void vm_unmirrored_report(const struct vm *vm, const char *live, const struct vm_saved *saved,
+void vm_unmirrored_report(const struct vm *vm, const char *live, const struct inventory *inventory,
 			  char disk[VM_DISK_NAME])
 {
-	const struct vm_disk *found = vm_saved_outside(saved);
+	const struct inventory_disk *found = inventory_outside(inventory);
 	DEF_AUTO struct def_vm def = def_read(found ? live : NULL);
 	disk[0] = '\0';
 	if (!vm->unit || !found || !def.live)

@@ -10,9 +10,9 @@
 
 /*
  * Names the first disk that is not mirrored in the unit's log, and writes its target to disk, or ""
- * if all are mirrored. live is the VM's live XML, and saved has the records made from it.
+ * if all are mirrored. live is the VM's live XML, which the inventory has followed.
  */
-void vm_unmirrored_report(const struct vm *vm, const char *live, const struct vm_saved *saved,
+void vm_unmirrored_report(const struct vm *vm, const char *live, const struct inventory *inventory,
 			  char disk[VM_DISK_NAME]);
 
 #endif

@@ -15,7 +15,7 @@
 #include "vm/files/file.h"
 #include "vm/disks/lacks.h"
 #include "vm/files/memory.h"
-#include "vm/disks/next_start.h"
+#include "vm/inventory/next_start.h"
 #include "vm/disks/restoring.h"
 #include "vm/disks/spare.h"
 #include "vm/files/tpm.h"
@@ -29,7 +29,7 @@ struct making {
 	const struct drill *drill;
 	struct trial_launch *launch;
 	struct vt_fail *fail;
-	struct vm_saved saved;
+	struct vm_states had;	/* as in the inventory */
 	char root[VT_PATH_MAX]; /* the unit's directory without symbolic links */
 	char files[DIR_PATH_MAX];
 	xmlNode *image; /* the lowest layer so far; NULL: this disk is left out */
@@ -53,7 +53,9 @@ static const char *locate(const struct making *m, const char *path, char out[VM_
 
 static char *read_definition(struct making *m)
 {
-	char *xml = vm_next_definition(m->drill->conf, m->files, &m->saved, m->fail);
+	RECORDS_AUTO struct records *records = records_of_unit(m->drill->conf, m->files, NULL);
+	char *xml = records_next_definition(records, m->fail);
+	m->had = records->inventory->states;
 	if (!xml && m->fail->code != -EPERM)
 		m->fail->code = DRILL_BROKEN;
 	return xml;
@@ -120,7 +122,7 @@ static int copy_states(const struct making *m, const struct def_vm *def)
 			 vm_file_name(path));
 		if (!trial_copy_file(from == own ? own : spare, to) &&
 		    !trial_copy_file(from == own ? spare : path, to) &&
-		    vm_states_have(&m->saved.states, path))
+		    vm_states_have(&m->had, path))
 			return vt_fail(m->fail, DRILL_BROKEN,
 				       "the VM's TPM or NVRAM is gone: neither %s nor its spare "
 				       "copy can be read",
@@ -227,7 +229,7 @@ int drill_prepare(const struct drill *d, struct trial_launch *launch, struct vt_
 	const struct vt_disks where =
 	    vt_disks_with_volumes(launch->conn, d->conf->directory, m.files);
 	/* S14: a missing file of the unit fails the drill, even if the copy does not use it. */
-	for (const struct vm_missing_file *l = vm_find_missing_files(&def, where, &m.saved); l;
+	for (const struct vm_missing_file *l = vm_find_missing_files(&def, where, &m.had); l;
 	     l = l->next)
 		if (l->place == VT_IN_UNIT)
 			return vt_fail(fail, DRILL_BROKEN, "%s needs %s: %s", l->of, l->name,

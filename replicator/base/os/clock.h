@@ -6,6 +6,7 @@
 #include <stdint.h>
 
 #define VT_NS_PER_MS 1000000ull
+#define VT_NS_PER_S (1000 * VT_NS_PER_MS)
 
 /*
  * Returns CLOCK_BOOTTIME in nanoseconds. This clock keeps running during suspend and cannot be set,

@@ -15,6 +15,7 @@
 #include "vm/disks/lacks.h"
 #include "vm/disks/restoring.h"
 #include "commands/backups/backup.h"
+#include "vm/inventory/next_start.h"
 
 /* All units use this one directory, because they are saved one after the other. */
 #define STAGE VT_RUN_DIR "/backup"
@@ -47,11 +48,11 @@ static int open_view(struct backup *b, const struct vt_unitconf *unit, struct vt
  * a backup, and a shared disk is left out on purpose.
  */
 static int check_layers(struct def_vm *def, const struct vt_unitconf *unit,
-			const struct vm_saved *saved, struct vt_fail *fail)
+			const struct vm_states *had, struct vt_fail *fail)
 {
 	const struct vt_disks where = {.directory = unit->directory, .at = STAGE "/" BACKUP_FILES};
 	const char *status = VT_SHELL("vmtwin", "status", unit->name);
-	for (const struct vm_missing_file *l = vm_find_missing_files(def, where, saved); l;
+	for (const struct vm_missing_file *l = vm_find_missing_files(def, where, had); l;
 	     l = l->next)
 		if (l->place == VT_IN_UNIT && !(l->disk && l->disk->drive))
 			return vt_fail(fail, -ENODATA, "%s is missing, and %s needs it; see `%s`",
@@ -68,16 +69,20 @@ static int check_layers(struct def_vm *def, const struct vt_unitconf *unit,
 /* A backup that lacks one of the VM's files would displace older backups that have it (S14). */
 static int check_vm(struct backup *b, const struct vt_unitconf *unit, struct vt_fail *fail)
 {
-	struct vt_fail doubt;
-	struct vm_saved saved = {.intact = false};
-	char *xml =
-	    vm_read_file(VT_WORD(STAGE "/" BACKUP_FILES "/%s.xml", unit->domain), &doubt, NULL);
+	struct vt_fail why = {.code = 0};
+	RECORDS_AUTO struct records *records = records_of_unit(unit, STAGE "/" BACKUP_FILES, NULL);
+	g_autofree char *chosen = NULL;
+	g_autofree char *xml = NULL;
+	if (records->xml)
+		chosen = records_choose(records, records->xml, RECORDS_TAKEOVER_AHEAD, &why);
+	if (chosen)
+		xml = records_as_files(records, chosen);
 	DEF_AUTO struct def_vm def = def_read(xml);
-	if (xml)
-		vm_saved_parse(xml, &saved);
 	int rc;
 	if (def.valid)
-		rc = check_layers(&def, unit, &saved, fail);
+		rc = check_layers(&def, unit, &records->inventory->states, fail);
+	else if (why.code != 0)
+		rc = vt_fail(fail, -ENODATA, "the VM would not start: %s", why.text);
 	else
 		rc = vt_fail(fail, -ENODATA, "the VM's definition %s/%s.xml is missing or damaged",
 			     unit->directory, unit->domain);
@@ -87,8 +92,6 @@ static int check_vm(struct backup *b, const struct vt_unitconf *unit, struct vt_
 		job_print(&b->job, "%s",
 			  backup_secret_warning(def.name, s->name, s->by_usage ? "" : s->name,
 						(char[BACKUP_TEXT]){""}));
-	vm_saved_free(&saved);
-	free(xml);
 	return rc;
 }
 

@@ -26,7 +26,7 @@
 #include "base/paths.h"
 #include "commands/job/copy_disk.h"
 #include "vm/disks/layers.h"
-#include "vm/disks/next_start.h"
+#include "vm/inventory/next_start.h"
 
 #define PLACE VT_RUN_DIR "/backup-view"
 #define POINT_AT PLACE "/point"
@@ -109,9 +109,9 @@ static int add_disk(const struct vt_layer *top, struct vt_fail *fail)
 static void add_disks(struct backup_view *v)
 {
 	struct vt_fail why = {0};
-	struct vm_saved saved = {.intact = false};
 	const char *directory = v->conf.directory;
-	char *xml = vm_next_definition(&v->conf, directory, &saved, &why);
+	RECORDS_AUTO struct records *records = records_of_unit(&v->conf, directory, NULL);
+	g_autofree char *xml = records_next_definition(records, &why);
 	if (!xml)
 		vt_fail(&v->missing_disk, -EIO, "no disk can be shown: %s", why.text);
 	DEF_AUTO struct def_vm def = def_read(xml);
@@ -130,8 +130,6 @@ static void add_disks(struct backup_view *v)
 		else if (vt_layer_is_top(l))
 			add_disk(l, &v->missing_disk);
 	}
-	vm_saved_free(&saved);
-	free(xml);
 }
 
 static int add_files(const char *directory, struct vt_fail *fail)

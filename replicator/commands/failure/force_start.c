@@ -1,41 +1,36 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
  * vmtwin force-start: the operator decides that the VM is to start with the files that the unit
- * has. The command changes the saved definition as a person would, and removes the record that
- * makes the agent refuse (vm/disks/outside.h, vm/disks/spare.h).
+ * has, or on which image. The command changes the records so that the agent no longer refuses.
  */
 #include <errno.h>
-#include <limits.h>
-#include <stdlib.h>
-#include <sys/file.h>
 #include <sys/statvfs.h>
 #include <unistd.h>
 
-#include "vm/disks/layers.h"
-#include "base/paths.h"
 #include "base/os/replace.h"
+#include "base/paths.h"
 #include "base/report/unit_log.h"
-#include "base/text/xml.h"
-#include "commands/job/ask.h"
-#include "vm/files/file.h"
-#include "vm/disks/outside.h"
-#include "vm/disks/spare.h"
-#include "vm/running/qemu_proc.h"
+#include "base/text/shell.h"
 #include "cluster/pacemaker/change.h"
+#include "commands/job/ask.h"
+#include "vm/disks/disks.h"
+#include "vm/disks/spare.h"
+#include "vm/files/file.h"
+#include "vm/inventory/next_start.h"
+#include "vm/running/qemu_proc.h"
 
 #define ANSWER_MS 10000
+#define LOCK_MS 10000
 #define UNCHANGED "; nothing was changed"
 
 struct forcing {
 	const char *unit;
+	const char *image; /* that the operator has chosen, or NULL */
 	struct vt_unitconf conf;
-	char path[2 * VT_PATH_MAX]; /* of the saved definition */
-	char *text;		    /* as it was found */
-	struct vm_saved saved;	    /* as it is to be */
-	struct def_vm def;
+	struct records *records; /* their inventory is as it is to be */
+	struct def_vm def;	 /* its XML is as it is to be */
 	bool disks_changed;
-	char *losses; /* one a line */
-	size_t losses_len;
+	GString *losses; /* one a line */
 };
 
 /* ---- what is missing ------------------------------------------------------------------------- */
@@ -50,117 +45,175 @@ static bool has_lasting_disk(const struct forcing *f)
 
 static bool has_local_layer(const struct forcing *f, const struct def_disk *disk)
 {
-	const struct vt_disks where = {.directory = f->conf.directory, .at = f->conf.directory};
-	struct vt_walk walk = vt_layers_of(&f->def, where);
+	struct vt_walk walk = vt_layers_of(&f->def, f->records->where);
 	for (const struct vt_layer *l; (l = vt_layers_next(&walk));)
 		if (l->disk == disk && l->place == VT_LOCAL)
 			return true;
 	return false;
 }
 
-static void give_up_disk(struct forcing *f, struct vm_disk *d, FILE *out)
+static void give_up_disk(struct forcing *f, struct inventory_disk *had)
 {
-	struct def_disk *disk = def_disk(&f->def, d->target);
+	struct def_disk *disk = def_disk(&f->def, had->target);
 	bool named = disk && has_local_layer(f, disk);
-	fprintf(out, "disk %s: what the VM wrote to %s on %s is missing; ", d->target, d->outside,
-		f->saved.host);
-	if (named && d->image[0] && access(d->image, F_OK) == 0) {
-		fprintf(out, "it starts from %s\n", d->image);
-		vm_disks_set_image(disk->image.node, d->image, d->format);
+	g_string_append_printf(f->losses, "disk %s: what the VM wrote to %s on %s is missing; ",
+			       had->target, had->outside, f->records->inventory->host);
+	if (named && had->inside[0] && access(had->inside, F_OK) == 0) {
+		g_string_append_printf(f->losses, "it starts from %s\n", had->inside);
+		records_enter_image(f->records, disk, had->inside, had->inside_format);
 	} else if (disk && !named) {
-		fprintf(out, "it starts from the image that its definition names\n");
+		g_string_append(f->losses, "it starts from the image that its definition names\n");
 	} else {
-		fprintf(out, "it starts without this disk, of which the unit has no image\n");
-		if (disk) {
-			vt_xml_drop(disk->image.node);
-			disk->image.node = NULL;
-		}
+		g_string_append(f->losses,
+				"it starts without this disk, of which the unit has no image\n");
+		if (disk)
+			vt_xml_drop(g_steal_pointer(&disk->image.node));
 	}
-	f->disks_changed = f->disks_changed || named;
-	d->outside[0] = '\0';
+	had->outside = "";
+	f->disks_changed = true;
 }
 
-static void give_up_states(struct forcing *f, FILE *out)
+static void give_up_states(struct forcing *f)
 {
-	const struct vm_states had = f->saved.states;
-	f->saved.states.count = 0;
+	struct vm_states *states = &f->records->inventory->states;
+	const struct vm_states had = *states;
+	states->count = 0;
 	for (unsigned i = 0; i < had.count; i++)
 		if (vm_spare_is_lost(f->conf.directory, had.path[i]))
-			fprintf(out,
-				"%s is missing; the VM gets a new or an older TPM or NVRAM, "
-				"without "
-				"the keys and boot entries of this one\n",
-				had.path[i]);
+			g_string_append_printf(
+			    f->losses,
+			    "%s is missing; the VM gets a new or an older TPM or "
+			    "NVRAM, without the keys and boot entries of this one\n",
+			    had.path[i]);
 		else
-			vm_states_add(&f->saved.states, had.path[i]);
+			vm_states_add(states, had.path[i]);
 }
 
-static bool plan(struct forcing *f)
+static void give_up_missing(struct forcing *f)
 {
-	char host[VT_HOST_NAME_MAX + 1];
-	FILE *out = open_memstream(&f->losses, &f->losses_len);
-	if (!out)
-		return false;
-	vm_saved_host(host);
-	for (unsigned i = 0; i < f->saved.disk_count; i++) {
-		struct vm_disk *d = &f->saved.disk[i];
-		bool here = strcmp(f->saved.host, host) == 0 &&
-			    (d->outside[0] != '/' || access(d->outside, F_OK) == 0);
-		if (d->outside[0] && !here)
-			give_up_disk(f, d, out);
+	for (struct inventory_disk *disk = f->records->inventory->disks; disk; disk = disk->next) {
+		bool here = records_ran_here(f->records) &&
+			    (disk->outside[0] != '/' || access(disk->outside, F_OK) == 0);
+		if (disk->outside[0] && !here)
+			give_up_disk(f, disk);
 	}
-	give_up_states(f, out);
-	return fclose(out) == 0;
+	give_up_states(f);
+}
+
+/* ---- which image ----------------------------------------------------------------------------- */
+
+static enum exit_code refuse_unclear(const struct forcing *f, const char *why)
+{
+	const struct inventory_doubt *unclear = &f->records->unclear;
+	return vt_error(EX_FAILED,
+			"%s: %s. To start on the first, run `%s`. To start on the second, run "
+			"`%s`" UNCHANGED,
+			f->unit, why,
+			VT_SHELL("vmtwin", "force-start", f->unit, "--image", unclear->lower),
+			VT_SHELL("vmtwin", "force-start", f->unit, "--image", unclear->upper));
+}
+
+/* Returns the disk of the definition whose image is this one, or is above or below it. */
+static const struct inventory_want *want_of(const struct forcing *f, const char *image)
+{
+	struct images *images = f->records->images;
+	const struct image *file = images_get(images, image);
+	const struct inventory_want *want = records_wants(f->records, &f->def);
+	while (want && strcmp(want->path, image) != 0 &&
+	       !images_is_below(images, image, want->path) &&
+	       !images_is_below(images, want->path, image))
+		want = want->next;
+	return file ? want : NULL;
+}
+
+static const char *format_of(const struct forcing *f, const struct inventory_want *want,
+			     const char *image)
+{
+	const char *format = want->format;
+	if (images_is_below(f->records->images, want->path, image))
+		return "qcow2";
+	for (const char *path = want->path; strcmp(path, image) != 0;) {
+		const struct image *above = images_get(f->records->images, path);
+		path = above->base;
+		format = above->base_format;
+	}
+	return format[0] ? format : "raw";
+}
+
+static enum exit_code take_image(struct forcing *f)
+{
+	const struct vt_layer file = vt_layers_locate(f->records->where, f->image);
+	const struct inventory_want *want = want_of(f, file.path);
+	if (!want || file.place != VT_IN_UNIT)
+		return vt_error(EX_FAILED,
+				"%s: %s is no image of one of the VM's disks in %s; give its whole "
+				"path" UNCHANGED,
+				f->unit, f->image, f->conf.directory);
+	if (strcmp(want->path, file.path) != 0)
+		records_enter_image(f->records, def_disk(&f->def, want->target), file.path,
+				    format_of(f, want, file.path));
+	g_string_append_printf(f->losses,
+			       "disk %s: it starts from %s as that is now, and from no image above "
+			       "it\n",
+			       want->target, file.path);
+	f->disks_changed = true;
+	return EX_DONE;
+}
+
+/* The disks that the operator has not decided on keep the images that they would start with. */
+static enum exit_code plan(struct forcing *f)
+{
+	struct vt_fail why = {0};
+	struct records *r = f->records;
+	g_autofree char *chosen = records_choose(r, r->xml, RECORDS_START, &why);
+	if (r->unclear.target && !f->image)
+		return refuse_unclear(f, why.text);
+	const struct inventory_want *wants = r->wants;
+	for (const struct inventory_want *want = wants; want && !inventory_outside(r->inventory);
+	     want = want->next)
+		if (want->image && strcmp(want->image, want->path) != 0)
+			records_enter_image(r, def_disk(&f->def, want->target), want->image,
+					    want->image_format);
+	g_autofree char *xml = vm_disks_format_xml(f->def.doc);
+	def_free(&f->def);
+	f->def = def_read(xml);
+	give_up_missing(f);
+	if (f->image)
+		return take_image(f);
+	return EX_DONE;
 }
 
 /* ---- changing it ----------------------------------------------------------------------------- */
 
-/*
- * Returns the file's new text, or NULL. vmtwin's comment keeps the checksum of the old XML, so that
- * this change does not make libvirt's definition count as newer.
- */
-static char *new_text(const struct forcing *f)
+/* Returns -EAGAIN if the records were changed while the operator was asked. */
+static int write_files(const struct forcing *f, const char *kept)
 {
-	char *old = strndup(f->text, f->saved.xml_len), *text = NULL;
-	char *saved = NULL, *xml = NULL;
-	if (old)
-		saved = vm_saved_format(old, &f->saved);
-	if (f->disks_changed)
-		xml = vm_disks_format_xml(f->def.doc);
-	if (saved && (xml || !f->disks_changed) &&
-	    asprintf(&text, "%s%s", xml ? xml : old, saved + f->saved.xml_len) < 0)
-		text = NULL;
-	free(old);
-	free(saved);
-	free(xml);
-	return text;
-}
-
-/* Returns -EAGAIN if the agent has saved the file since it was read, or is saving it now. */
-static int write_files(const struct forcing *f, int at, const char *kept)
-{
-	struct vt_fail doubt, fail;
-	char *now = NULL;
-	if (flock(at, LOCK_EX | LOCK_NB) == 0)
-		now = vm_read_file(f->path, &doubt, &fail);
-	int rc = now && strcmp(now, f->text) == 0 ? 0 : -EAGAIN;
-	free(now);
-	char *text = new_text(f);
-	if (rc == 0 && !text)
-		rc = -ENOMEM;
+	struct vt_fail fail = {0};
+	struct records *r = f->records;
+	RECORDS_AUTO struct records *now = records_of_unit(&f->conf, f->conf.directory, NULL);
+	if (records_lock(now, LOCK_MS, &fail) < 0 || g_strcmp0(now->text, r->text) != 0)
+		return -EAGAIN;
+	g_autofree char *xml = vm_disks_format_xml(f->def.doc);
+	if (!xml)
+		return -ENOMEM;
+	int rc = vt_write_file(kept, (struct vt_new_file){r->text, strlen(r->text), .mode = 0600});
 	if (rc == 0)
-		rc = vt_replace_file(at, kept, f->text, strlen(f->text));
-	if (rc == 0)
-		rc = vt_replace_file(at, vm_file_name(f->path), text, strlen(text));
-	free(text);
-	return rc;
+		rc = images_scan(r->images, &fail);
+	if (rc < 0)
+		return rc;
+	DEF_AUTO struct def_vm def = def_read(xml);
+	if (f->image)
+		inventory_restamp(r->inventory, r->images);
+	records_follow_end(r, &def);
+	rc = records_write(r, xml, NULL);
+	return rc < 0 ? rc : 0;
 }
 
 static void log_forced_start(const struct forcing *f)
 {
 	char path[sizeof VT_LOG_DIR + VT_UNIT_NAME_MAX + 8], text[900];
 	snprintf(path, sizeof path, VT_LOG_DIR "/%s.log", f->unit);
-	for (const char *line = f->losses, *end; (end = strchr(line, '\n')); line = end + 1) {
+	for (const char *line = f->losses->str, *end; (end = strchr(line, '\n')); line = end + 1) {
 		snprintf(text, sizeof text, "the operator forces the VM's start: %.*s",
 			 (int)(end - line), line);
 		vt_unit_log_add(path, text);
@@ -169,16 +222,11 @@ static void log_forced_start(const struct forcing *f)
 
 static enum exit_code carry_out(const struct forcing *f)
 {
-	char kept[sizeof f->path + 40];
-	snprintf(kept, sizeof kept, "%s.before-force-%lld", f->path, (long long)time(NULL));
-	int at = vm_open_directory(f->path);
-	int rc = at;
-	if (at >= 0) {
-		rc = write_files(f, at, vm_file_name(kept));
-		close(at);
-	}
+	const char *path = f->records->definition;
+	const char *kept = VT_WORD("%s.before-force-%lld", path, (long long)time(NULL));
+	int rc = write_files(f, kept);
 	if (rc != 0)
-		return vt_error(EX_FAILED, "%s: can't change %s: %s" UNCHANGED, f->unit, f->path,
+		return vt_error(EX_FAILED, "%s: can't change %s: %s" UNCHANGED, f->unit, path,
 				rc == -EAGAIN ? "it was changed meanwhile; try again"
 					      : strerror(-rc));
 	log_forced_start(f);
@@ -212,7 +260,7 @@ static bool is_primary(const struct forcing *f)
 /* Returns an exit code, after printing the error if there is one. */
 static enum exit_code read_definition(struct forcing *f)
 {
-	struct vt_fail doubt = {0}, fail = {0};
+	struct vt_fail fail = {0};
 	if (vt_unitconf_load(&f->conf, VT_UNIT_DIR, f->unit, &fail) != 0)
 		return vt_error(EX_FAILED, "%s: %s" UNCHANGED, f->unit, fail.text);
 	if (!is_primary(f))
@@ -222,31 +270,26 @@ static enum exit_code read_definition(struct forcing *f)
 				f->unit, f->unit);
 	if (qemu_proc_find(f->conf.domain) > 0)
 		return vt_error(EX_FAILED, "%s: not needed: the VM runs" UNCHANGED, f->unit);
-	snprintf(f->path, sizeof f->path, "%s/%s.xml", f->conf.directory, f->conf.domain);
-	f->text = vm_read_file(f->path, &doubt, &fail);
-	if (!f->text || doubt.code != 0)
-		return vt_error(EX_FAILED, "%s: can't use %s: %s" UNCHANGED, f->unit, f->path,
-				f->text ? doubt.text : fail.text);
-	vm_saved_parse(f->text, &f->saved);
-	char *xml = strndup(f->text, f->saved.xml_len);
-	f->def = def_read(xml);
-	if (!f->def.doc)
-		vt_xml_why(xml ? xml : "", fail.text, sizeof fail.text);
-	free(xml);
-	if (!f->def.doc)
-		return vt_error(EX_FAILED, "%s: correct %s: %s" UNCHANGED, f->unit, f->path,
-				fail.text);
+	f->records = records_of_unit(&f->conf, f->conf.directory, NULL);
+	if (records_check_definition(f->records, &fail) < 0)
+		return vt_error(EX_FAILED, "%s: %s" UNCHANGED, f->unit, fail.text);
+	f->def = def_read(f->records->xml);
+	if (!f->def.doc) {
+		vt_xml_why(f->records->xml, fail.text, sizeof fail.text);
+		return vt_error(EX_FAILED, "%s: correct %s: %s" UNCHANGED, f->unit,
+				f->records->definition, fail.text);
+	}
 	return EX_DONE;
 }
 
 static enum exit_code force(struct forcing *f, bool yes)
 {
 	enum exit_code code = read_definition(f);
+	if (code == EX_DONE)
+		code = plan(f);
 	if (code != EX_DONE)
 		return code;
-	if (!plan(f))
-		return vt_error(EX_FAILED, "%s: no memory" UNCHANGED, f->unit);
-	if (f->losses_len == 0)
+	if (f->losses->len == 0)
 		return vt_error(EX_FAILED,
 				"%s: not needed: this host lacks none of the VM's data; if the VM "
 				"does not start, `vmtwin log %s` says why" UNCHANGED,
@@ -255,11 +298,12 @@ static enum exit_code force(struct forcing *f, bool yes)
 		return vt_error(EX_FAILED,
 				"%s: the unit has no image of any disk of the VM; start it on %s, "
 				"or put an image into %s and enter it in %s" UNCHANGED,
-				f->unit, f->saved.host, f->conf.directory, f->path);
+				f->unit, f->records->inventory->host, f->conf.directory,
+				f->records->definition);
 	printf("unit %s: start the VM with what the unit has\n\n%s\n"
 	       "No file is deleted. But once the VM has written to an image, an overlay of that "
 	       "image no longer fits it.\n\n",
-	       f->unit, f->losses);
+	       f->unit, f->losses->str);
 	fflush(stdout);
 	code = ask_confirmation(f->unit, yes);
 	if (code != EX_DONE)
@@ -270,20 +314,23 @@ static enum exit_code force(struct forcing *f, bool yes)
 enum exit_code force_start_command(const struct vt_call *call)
 {
 	bool yes = vt_given(call, "yes");
-	struct forcing f = {.unit = call->unit};
+	struct forcing f = {.unit = call->unit,
+			    .image = vt_value(call, "image", NULL),
+			    .losses = g_string_new("")};
 	enum exit_code code = force(&f, yes);
 	def_free(&f.def);
-	vm_saved_free(&f.saved);
-	free(f.text);
-	free(f.losses);
+	records_free(&f.records);
+	g_string_free(f.losses, true);
 	return code;
 }
 
 const char force_start_help[] =
-    "Usage: vmtwin force-start UNIT [--yes]\n\n"
+    "Usage: vmtwin force-start UNIT [--image FILE] [--yes]\n\n"
     "The cluster does not start a VM if the other host alone has the newest data of a\n"
-    "disk, or if the state of its TPM or its NVRAM is lost. Run this on the host that is\n"
-    "PRIM or ALONE. It lists what is missing, and asks for the unit's name. The VM then\n"
-    "starts from the newest images that the unit has. No file is deleted.\n\n"
-    "  --yes   do not ask; for scripts\n\n"
+    "disk, if the state of its TPM or its NVRAM is lost, or if two images of a disk may be\n"
+    "the right one. Run this on the host that is PRIM or ALONE. It lists what is missing or\n"
+    "unclear, and asks for the unit's name. The VM then starts from the newest images that\n"
+    "the unit has. No file is deleted.\n\n"
+    "  --image FILE   start the disk that has this image from it, and from none above it\n"
+    "  --yes          do not ask; for scripts\n\n"
     "Exit codes: 0 done, 1 refused, not confirmed or not needed, 64 wrong usage.\n";

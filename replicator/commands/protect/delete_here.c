@@ -14,7 +14,7 @@
 #include "commands/job/job.h"
 #include "vm/disks/dependents.h"
 #include "vm/files/file.h"
-#include "vm/disks/overlays.h"
+#include "vm/disks/layers.h"
 #include "vm/disks/volume.h"
 #include "vm/running/connect.h"
 #include "vm/running/domain.h"

@@ -456,7 +456,7 @@ static enum exit_code protect(struct protect *p)
 
 /*
  * Asks both hosts for a trial start. Other results than the two below are no failure: the VM's own
- * host has nothing to try, and an older release refuses the errand.
+ * host has nothing to try.
  */
 static enum exit_code try_on_both(struct protect *p)
 {

@@ -11,6 +11,7 @@
 #include "commands/job/may_stop.h"
 #include "commands/job/rules.h"
 #include "vm/running/domain.h"
+#include "vm/snapshot/files.h"
 
 struct side {
 	char host[VT_HOST_NAME_MAX + 1];
@@ -210,6 +211,17 @@ static enum exit_code end_unit(struct unprotect *u, const struct side *side)
 	return ask(u, side, "destroy");
 }
 
+/* Without its unit the snapshot could be neither used nor deleted, nor follow a new name. */
+static enum exit_code check_no_snapshot(struct unprotect *u, const struct vt_unitconf *conf)
+{
+	if (!snapshot_of(conf, VT_WORD("%s/data", conf->store)).time)
+		return EX_DONE;
+	return job_fail(&u->job,
+			"it has a snapshot, which libvirt does not know: a definition from before "
+			"that would lose data. First run `%s`",
+			VT_SHELL("vmtwin", "snapshot", conf->name, "--delete"));
+}
+
 static enum exit_code unprotect(struct unprotect *u)
 {
 	struct job *job = &u->job;
@@ -225,6 +237,8 @@ static enum exit_code unprotect(struct unprotect *u)
 	bool in_cluster = find_in_cluster(u);
 	/* `vmtwin release` checks that too, but only after the VM has left the cluster. */
 	if (in_cluster && here.has_unit && job_need_finished(job, &here.conf) != EX_DONE)
+		return EX_FAILED;
+	if (in_cluster && here.has_unit && check_no_snapshot(u, &here.conf) != EX_DONE)
 		return EX_FAILED;
 	if (in_cluster && (job_may_stop(job, &(struct job_stop){.unit = job->subject}) != EX_DONE ||
 			   job_remove(job, true) != EX_DONE))

@@ -6,7 +6,8 @@
 #include "base/report/progress.h"
 #include "commands/job/room.h"
 #include "commands/run/disks.h"
-#include "vm/disks/next_start.h"
+#include "vm/inventory/next_start.h"
+#include "vm/snapshot/overlays.h"
 
 #define TABLES_BYTES (2u << 20) /* the new space itself is a hole */
 
@@ -59,8 +60,10 @@ static enum exit_code resize(struct disks *d, const struct vt_layer *image, uint
 	return EX_DONE;
 }
 
-static enum exit_code grow_in(struct disks *d, const struct def_vm *def)
+static enum exit_code grow_in(struct disks *d, const struct records *records,
+			      const struct def_vm *def)
 {
+	struct vt_fail fail = {0};
 	char size[VT_SIZE_TEXT];
 	struct job *job = &d->job;
 	struct vt_layer image = {.disk = NULL};
@@ -81,6 +84,8 @@ static enum exit_code grow_in(struct disks *d, const struct def_vm *def)
 		job_print(job, "disk %s has %s already", image.target, size);
 		return EX_DONE;
 	}
+	if (snapshot_check_size(records, image.path, after, &fail) < 0)
+		return job_fail(job, "%s", fail.text);
 	if (room_check(job, &(struct room_need){&d->conf, "a larger disk", TABLES_BYTES,
 						TABLES_BYTES}) != EX_DONE ||
 	    resize(d, &image, after) != EX_DONE)
@@ -93,20 +98,16 @@ static enum exit_code grow_in(struct disks *d, const struct def_vm *def)
 
 static enum exit_code grow(struct disks *d)
 {
-	if (d->live.valid)
-		return grow_in(d, &d->live);
 	struct vt_fail fail = {0};
-	struct vm_saved saved = {.intact = false};
-	char *xml = vm_next_definition(&d->conf, d->conf.directory, &saved, &fail);
+	RECORDS_AUTO struct records *records =
+	    records_of_unit(&d->conf, d->conf.directory, d->conn);
+	if (d->live.valid)
+		return grow_in(d, records, &d->live);
+	g_autofree char *xml = records_next_definition(records, &fail);
+	if (!xml)
+		return job_fail(&d->job, "%s", fail.text);
 	DEF_AUTO struct def_vm def = def_read(xml);
-	enum exit_code code;
-	if (xml)
-		code = grow_in(d, &def);
-	else
-		code = job_fail(&d->job, "%s", fail.text);
-	vm_saved_free(&saved);
-	free(xml);
-	return code;
+	return grow_in(d, records, &def);
 }
 
 enum exit_code grow_disk_command(const struct vt_call *call)

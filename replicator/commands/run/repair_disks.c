@@ -6,7 +6,7 @@
 #include "commands/job/may_stop.h"
 #include "commands/run/disks.h"
 #include "vm/disks/dirty.h"
-#include "vm/disks/next_start.h"
+#include "vm/inventory/next_start.h"
 #include "vm/running/dirty_layer.h"
 #include "vm/running/qemu_proc.h"
 
@@ -37,13 +37,11 @@ static enum exit_code repair_layer(struct disks *d, const struct vt_layer *l)
 static enum exit_code repair_all(struct disks *d)
 {
 	struct vt_fail fail = {0};
-	struct vm_saved saved = {.intact = false};
-	char *xml = vm_next_definition(&d->conf, d->conf.directory, &saved, &fail);
-	vm_saved_free(&saved);
+	RECORDS_AUTO struct records *records = records_of_unit(&d->conf, d->conf.directory, NULL);
+	g_autofree char *xml = records_next_definition(records, &fail);
 	if (!xml)
 		return job_fail(&d->job, "%s", fail.text);
 	DEF_AUTO struct def_vm def = def_read(xml);
-	free(xml);
 	enum exit_code code = EX_DONE;
 	struct vt_walk walk = disks_walk(d, &def);
 	for (const struct vt_layer *l; (l = vt_layers_next(&walk));)

@@ -209,7 +209,7 @@ static enum exit_code read_changes(struct set *s, int count, const char *const *
 	}
 	if (len >= sizeof s->changes || count > SETTINGS_MAX)
 		return vt_error(EX_BAD_USAGE, "the settings are too long");
-	/* The other host may have an older release. A missing file is reported later. */
+	/* A missing file is reported later. */
 	bool has_file = vt_read_file(VT_UNIT_FILE(VT_UNIT_DIR, s->job.subject), s->file[1],
 				     sizeof s->file[1], NULL) == 0;
 	vt_unitconf_make_plain(s->changes, has_file ? s->file[1] : "");

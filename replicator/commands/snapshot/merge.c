@@ -6,11 +6,7 @@
  */
 #include <errno.h>
 #include <libvirt/virterror.h>
-#include <sys/param.h>
-#include <sys/stat.h>
-#include <unistd.h>
 
-#include "base/os/dir.h"
 #include "base/report/unit_log.h"
 #include "base/unit_paths.h"
 #include "commands/job/room.h"
@@ -18,116 +14,78 @@
 #include "vm/disks/dependents.h"
 #include "vm/disks/dirty.h"
 #include "vm/disks/disks.h"
-#include "vm/running/quiesce.h"
 #include "vm/running/qemu_proc.h"
+#include "vm/running/quiesce.h"
 #include "vm/unit/apparmor.h"
-#include "vm/unit/dirs.h"
-
-#define TABLES_SHARE 1000 /* a qcow2 image needs less than one part in so many for its tables */
 
 struct merge {
-	char target[64];
-	char overlay[VT_PATH_MAX], base[VT_PATH_MAX];
-	bool begun; /* an interrupted run began the commit, and QEMU still works on it */
+	char target[64], base[VT_PATH_MAX]; /* the target is "" if no disk is left */
 };
-
-static const struct def_disk *disk_on_overlay(const struct def_vm *def)
-{
-	const struct def_disk *disk = def->disks;
-	while (disk && !snapshot_is_overlay(disk->image.file))
-		disk = disk->next;
-	return disk;
-}
-
-/* Returns true if the guest writes to this image, and to no overlay on it. */
-static bool is_top_image(const struct disks *d, const char *path)
-{
-	struct vt_walk walk = disks_walk(d, &d->live);
-	for (const struct vt_layer *l; (l = vt_layers_next(&walk));)
-		if (vt_layer_is_top(l) && l->disk->lasting && strcmp(l->path, path) == 0)
-			return true;
-	return false;
-}
-
-bool snapshot_has_traces(const struct disks *d)
-{
-	return disk_on_overlay(&d->live) ||
-	       dir_kind(VT_WORD("%s/" SNAPSHOT_DIR, d->conf.directory)) > DIR_ABSENT ||
-	       dir_kind(VT_WORD("%s/" SNAPSHOT_UNFINISHED_DIR, d->conf.directory)) > DIR_ABSENT;
-}
 
 /* ---- what prevents it ------------------------------------------------------------------------ */
 
-static enum exit_code check_overlay(const struct disks *d, const struct vt_layer *l)
+/* A commit that an interrupted run began has marked its base itself, even if it was cancelled. */
+static enum exit_code check_clean(const struct disks *d, const char *base)
 {
-	char base[VT_PATH_MAX];
-	struct vt_fail fail = {0};
-	if (l->depth > 0)
-		return job_fail(&d->job,
-				"another program has put an overlay on disk %s since the snapshot; "
-				"wait until it has merged that again",
-				l->target);
-	if (l->disk->mirror_is_copy)
-		return job_fail(&d->job, "a block job is copying disk %s; wait for its end",
-				l->target);
-	if (l->place != VT_IN_UNIT || !snapshot_base_of(l->path, base))
-		return job_fail(&d->job, "%s is not in the unit, or cannot be read", l->path);
-	if (vm_check_no_dependent(d->conn, &d->conf, base, &fail) < 0)
-		return job_fail(&d->job, "%s, which this would change", fail.text);
+	char advice[VM_DIRTY_ADVICE];
+	struct vt_walk walk = disks_walk(d, &d->live);
+	for (const struct vt_layer *l; (l = vt_layers_next(&walk));) {
+		if (strcmp(l->path, base) != 0)
+			continue;
+		enum vm_dirt dirt = vm_dirt_of(l, qemu_proc_writes_to(d->conf.domain, base));
+		if (dirt != VM_CLEAN)
+			return job_fail(&d->job,
+					"a crash has left %s dirty, so a merge would destroy data; "
+					"%s",
+					base, vm_dirty_advice(dirt, d->conf.name, base, advice));
+	}
 	return EX_DONE;
 }
 
-/* In the worst case, everything written since the snapshot fills holes of the base. */
-static uint64_t growth_of_base(const struct vt_layer *overlay)
+static enum exit_code check_disk(const struct disks *d, const struct inventory_disk *disk)
 {
-	char base[VT_PATH_MAX];
-	struct stat top, below;
-	uint64_t disk_bytes;
-	if (stat(overlay->path, &top) != 0)
-		return 0;
-	uint64_t written = (uint64_t)top.st_blocks * 512;
-	if (!snapshot_base_of(overlay->path, base) || stat(base, &below) != 0 ||
-	    vt_image_disk_bytes(overlay->path, "qcow2", &disk_bytes) < 0)
-		return written;
-	uint64_t full = disk_bytes + disk_bytes / TABLES_SHARE;
-	uint64_t allocated = MIN(full, (uint64_t)below.st_blocks * 512);
-	return MIN(written, full - allocated);
+	struct vt_fail fail = {0};
+	if (!disk->top->made_for)
+		return job_fail(&d->job,
+				"another program has put an overlay on disk %s since the snapshot; "
+				"wait until it has merged that again",
+				disk->target);
+	const char *base = disk->top->below->path;
+	if (disk->job[0] && strcmp(disk->job, base) != 0)
+		return job_fail(&d->job, "a block job is copying disk %s; wait for its end",
+				disk->target);
+	if (vm_check_no_dependent(d->conn, &d->conf, base, &fail) < 0)
+		return job_fail(&d->job, "%s, which this would change", fail.text);
+	return check_clean(d, base);
 }
 
-/* Returns true for an image into which an overlay is to be merged. */
-static bool is_below_overlay(const struct vt_layer *l)
+static bool has_overlay(const struct inventory_disk *disk)
 {
-	return l->depth == 1 && snapshot_is_overlay(l->disk->image.file);
-}
-
-/* A commit that an interrupted run began has marked its base itself, even if it was cancelled. */
-static enum exit_code check_base(const struct disks *d, const struct vt_layer *base)
-{
-	char advice[VM_DIRTY_ADVICE];
-	enum vm_dirt dirt = vm_dirt_of(base, qemu_proc_writes_to(d->conf.domain, base->path));
-	if (dirt == VM_CLEAN)
-		return EX_DONE;
-	return job_fail(&d->job, "a crash has left %s dirty, so a merge would destroy data; %s",
-			base->path, vm_dirty_advice(dirt, d->conf.name, base->path, advice));
+	const struct inventory_layer *layer = disk->top;
+	while (layer && !layer->made_for)
+		layer = layer->below;
+	return disk->attached && layer;
 }
 
 static enum exit_code check_vm(struct disks *d)
 {
+	struct vt_fail fail = {0};
 	uint64_t bytes = 0;
-	struct vt_walk walk = disks_walk(d, &d->live);
-	for (const struct vt_layer *l; (l = vt_layers_next(&walk));) {
-		if (is_below_overlay(l) && check_base(d, l) != EX_DONE)
-			return EX_FAILED;
-		if (!snapshot_is_overlay(l->path))
-			continue;
-		if (snapshot_check_no_libvirt_snapshots(&d->job, &d->conf, d->conf.directory) !=
-			EX_DONE ||
-		    check_overlay(d, l) != EX_DONE)
-			return EX_FAILED;
-		bytes += growth_of_base(l);
-	}
-	if (!disk_on_overlay(&d->live))
+	RECORDS_AUTO struct records *r = snapshot_look(d, &fail);
+	if (!r)
+		return job_fail(&d->job, "%s", fail.text);
+	if (!snapshot_disk_to_merge(r))
 		return EX_DONE;
+	if (snapshot_check_no_libvirt_snapshots(&d->job, &d->conf, d->conf.directory) != EX_DONE)
+		return EX_FAILED;
+	for (const struct inventory_disk *disk = r->inventory->disks; disk; disk = disk->next) {
+		if (!has_overlay(disk))
+			continue;
+		if (check_disk(d, disk) != EX_DONE)
+			return EX_FAILED;
+		bytes += snapshot_growth_of_base(r, disk);
+	}
+	records_free(&r); /* the agent must not wait for the other host's answer */
 	return room_check(&d->job,
 			  &(struct room_need){&d->conf, "merging the snapshot", bytes, bytes});
 }
@@ -136,40 +94,68 @@ static enum exit_code check_vm(struct disks *d)
 
 /*
  * When libvirt switches images, it updates the persistent definition only if that definition names
- * the base too. After a revert or a takeover it does not name the base.
+ * the base too. After a takeover it may not name the base.
  */
-static enum exit_code define_base(struct disks *d, const struct def_disk *live, const char *base)
+static enum exit_code define_base(struct disks *d, const struct records *r,
+				  const struct inventory_disk *disk)
 {
-	const struct def_disk *disk = def_disk(&d->defined, live->target);
-	const struct def_image *below = live->image.below;
-	if (!disk || strcmp(disk->image.file, live->image.file) != 0)
+	const struct inventory_want *want = records_wants(r, &d->defined);
+	while (want && strcmp(want->path, disk->top->path) != 0)
+		want = want->next;
+	const struct def_disk *defined = want ? def_disk(&d->defined, want->target) : NULL;
+	if (!defined || defined->image.below)
 		return EX_DONE;
-	if (!below || !below->format[0] || !below->file[0])
-		return job_fail(&d->job, "the VM does not run with %s below disk %s", base,
-				live->target);
-	vm_disks_set_base(disk->image.node, below->file, below->format);
+	vm_disks_set_base(defined->image.node, disk->top->below->path, disk->top->below->format);
 	return disks_define(d);
 }
 
-/* A person may have changed the definition since define_base(). */
-static enum exit_code correct_definition(struct disks *d)
+/* The inventory must know of the job before that writes to the base. */
+static int begin_commit(const struct disks *d, struct records *r, struct inventory_disk *disk,
+			struct vt_fail *fail)
 {
-	bool changed = false;
-	if (disks_refresh(d) != EX_DONE)
-		return EX_FAILED;
-	for (const struct def_disk *disk = d->defined.disks; disk; disk = disk->next) {
-		const struct def_disk *live = def_disk(&d->live, disk->target);
-		if (!snapshot_is_overlay(disk->image.file) || !live || !live->image.file[0] ||
-		    snapshot_is_overlay(live->image.file))
-			continue;
-		vm_disks_set_image(disk->image.node, live->image.file, live->image.format);
-		changed = true;
-	}
-	if (!changed)
+	const unsigned flags = VIR_DOMAIN_BLOCK_COMMIT_ACTIVE | VIR_DOMAIN_BLOCK_COMMIT_SHALLOW;
+	bool is_begun = disk->job[0] != '\0';
+	inventory_begin_merge(disk);
+	g_autofree char *xml = virDomainGetXMLDesc(d->dom, SNAPSHOT_DEFINITION_FLAGS);
+	int rc = -EIO;
+	if (xml)
+		rc = records_write(r, xml, xml);
+	if (rc < 0)
+		return vt_fail(fail, rc, "cannot write the VM's records in %s: %s",
+			       d->conf.directory, strerror(-rc));
+	if (is_begun)
+		return 0;
+	if (apparmor_drop_denial(APPARMOR_DIR, d->live.uuid, disk->job, fail) < 0 ||
+	    apparmor_keep_taps(APPARMOR_DIR, d->live.uuid, qemu_proc_find(d->live.name), fail) < 0)
+		return fail->code;
+	if (virDomainBlockCommit(d->dom, disk->target, NULL, NULL, 0, flags) < 0)
+		return vt_fail(fail, -EIO, "libvirt does not merge disk %s: %s", disk->target,
+			       virGetLastErrorMessage());
+	return 0;
+}
+
+/* Deletes the overlays that are merged, because the next disk may need the room, and begins that.
+ */
+static enum exit_code begin_next_disk(struct disks *d, struct merge *m)
+{
+	struct vt_fail fail = {0};
+	RECORDS_AUTO struct records *r = snapshot_look(d, &fail);
+	if (!r || snapshot_save(d, r, &fail) < 0 ||
+	    snapshot_remove_overlays(r, records_wants(r, &d->defined), &fail) < 0)
+		return job_fail(&d->job, "%s", fail.text);
+	struct inventory_disk *disk = snapshot_disk_to_merge(r);
+	m->target[0] = '\0';
+	if (!disk)
 		return EX_DONE;
-	if (disks_define(d) != EX_DONE)
+	if (check_disk(d, disk) != EX_DONE || define_base(d, r, disk) != EX_DONE)
 		return EX_FAILED;
-	return disks_refresh(d);
+	g_strlcpy(m->target, disk->target, sizeof m->target);
+	g_strlcpy(m->base, disk->top->below->path, sizeof m->base);
+	job_print(&d->job, "merging the writes to disk %s into %s, while the VM runs", m->target,
+		  m->base);
+	if (begin_commit(d, r, disk, &fail) < 0)
+		return job_fail(&d->job, "%s", fail.text);
+	return EX_DONE;
 }
 
 static int pivot(struct disks *d, void *ctx, struct vt_fail *fail)
@@ -178,116 +164,79 @@ static int pivot(struct disks *d, void *ctx, struct vt_fail *fail)
 	if (virDomainBlockJobAbort(d->dom, m->target, VIR_DOMAIN_BLOCK_JOB_ABORT_PIVOT) < 0)
 		return vt_fail(fail, -EIO, "libvirt does not switch disk %s back to %s: %s",
 			       m->target, m->base, virGetLastErrorMessage());
-	if (correct_definition(d) != EX_DONE)
-		return vt_fail(fail, -EIO, "the definition still names the overlay of disk %s",
-			       m->target);
 	return 0;
 }
 
-static int begin_commit(const struct disks *d, const struct merge *m, struct vt_fail *fail)
+static int finish_commit(struct disks *d, struct merge *m, struct vt_fail *fail)
 {
-	const unsigned flags = VIR_DOMAIN_BLOCK_COMMIT_ACTIVE | VIR_DOMAIN_BLOCK_COMMIT_SHALLOW;
-	if (apparmor_drop_denial(APPARMOR_DIR, d->live.uuid, m->base, fail) < 0 ||
-	    apparmor_keep_taps(APPARMOR_DIR, d->live.uuid, qemu_proc_find(d->live.name), fail) < 0)
+	const struct copy_disk copy = {.dom = d->dom, .target = m->target, .to = m->base};
+	if (copy_disk_await(&d->job, &copy, fail) < 0)
 		return fail->code;
-	if (virDomainBlockCommit(d->dom, m->target, NULL, NULL, 0, flags) < 0)
-		return vt_fail(fail, -EIO, "libvirt does not merge disk %s: %s", m->target,
-			       virGetLastErrorMessage());
-	return 0;
+	RECORDS_AUTO struct records *r = snapshot_look(d, fail);
+	if (!r)
+		return fail->code;
+	return snapshot_switch_images(d, r, pivot, m, fail);
 }
 
-static enum exit_code merge_disk(struct disks *d, const struct def_disk *disk)
+static enum exit_code merge_disks(struct disks *d)
 {
 	struct vt_fail fail = {0};
-	struct merge m = {.begun = disk->mirror.node != NULL};
-	vt_xml_copy(m.target, sizeof m.target, disk->target);
-	vt_xml_copy(m.overlay, sizeof m.overlay, disk->image.file);
-	if (!snapshot_base_of(disk->image.file, m.base))
-		return job_fail(&d->job, "cannot read %s", disk->image.file);
-	job_print(&d->job, "merging the writes to disk %s into %s, while the VM runs", m.target,
-		  m.base);
-	if (define_base(d, disk, m.base) != EX_DONE)
-		return EX_FAILED;
-	if (!m.begun && begin_commit(d, &m, &fail) < 0)
-		return job_fail(&d->job, "%s", fail.text);
-	const struct copy_disk copy = {.dom = d->dom, .target = m.target, .to = m.base};
-	if (copy_disk_await(&d->job, &copy, &fail) < 0 ||
-	    snapshot_switch_images(d, pivot, &m, &fail) < 0) {
-		/* A job that stayed would prevent live moves. */
-		virDomainBlockJobAbort(d->dom, m.target, 0);
-		return job_fail(&d->job, "%s", fail.text);
+	struct merge m;
+	while (begin_next_disk(d, &m) == EX_DONE) {
+		if (!m.target[0])
+			return EX_DONE;
+		if (finish_commit(d, &m, &fail) < 0) {
+			/* A job that stayed would prevent live moves. */
+			virDomainBlockJobAbort(d->dom, m.target, 0);
+			return job_fail(&d->job, "%s", fail.text);
+		}
 	}
-	/* The next disk may take long, and needs the room. remove_overlays() reports a failure. */
-	if (is_top_image(d, m.base))
-		unlink(m.overlay);
-	return EX_DONE;
+	return EX_FAILED;
 }
 
-/* ---- the files ------------------------------------------------------------------------------- */
+/* ---- the whole ------------------------------------------------------------------------------- */
 
-/*
- * An overlay is obsolete if the guest writes to its base. The overlay of a disk that was detached
- * since the snapshot still has that disk's newest data.
- */
-static void remove_overlays(const struct disks *d)
+static void print_kept(const struct disks *d)
 {
-	char base[VT_PATH_MAX];
-	VT_DIR_EACH (entry, d->conf.directory) {
-		const char *path = VT_WORD("%s/%s", d->conf.directory, entry.name);
-		if (!snapshot_is_overlay(path))
-			continue;
-		bool obsolete = snapshot_base_of(path, base) && is_top_image(d, base);
-		if (!obsolete)
+	RECORDS_AUTO struct records *r = records_of_unit(&d->conf, d->conf.directory, d->conn);
+	for (const struct inventory_disk *disk = r->inventory->disks; disk; disk = disk->next)
+		if (!disk->attached && disk->top->made_for &&
+		    images_get(r->images, disk->top->path))
 			job_print(&d->job,
-				  "%s is kept, because it belongs to no disk of the running VM. If "
-				  "you have detached that disk, this file has its newest data, and "
-				  "needs its base",
-				  path);
-		else if (unlink(path) != 0)
-			job_print(&d->job, "%s is obsolete, but cannot be deleted: %s", path,
-				  strerror(errno));
-	}
-}
-
-/* From here on there is no way back, because the images are about to change. */
-static enum exit_code give_up_folder(struct disks *d, const char *unfinished)
-{
-	struct vt_fail fail = {0};
-	const char *whole = VT_WORD("%s/" SNAPSHOT_DIR, d->conf.directory);
-	if (dir_kind(whole) == DIR_ABSENT)
-		return EX_DONE;
-	if (dir_kind(unfinished) != DIR_ABSENT && dir_remove_tree(unfinished, &fail) < 0)
-		return job_fail(&d->job, "%s", fail.text);
-	int rc = dir_move(whole, unfinished, false);
-	if (rc < 0)
-		return job_fail(&d->job, "cannot rename %s: %s", whole, strerror(-rc));
-	return EX_DONE;
+				  "%s is kept, because it has the newest data of a disk that the "
+				  "VM "
+				  "no longer has. It needs its base",
+				  disk->top->path);
+	for (const struct inventory_former *f = r->inventory->formers; f; f = f->next)
+		if (f->made_for && images_get(r->images, f->path))
+			job_print(&d->job,
+				  "%s is kept, because vmtwin has not merged it, or something "
+				  "still "
+				  "needs it. Delete it when you are sure that nothing does",
+				  f->path);
 }
 
 enum exit_code snapshot_merge(struct disks *d)
 {
 	struct vt_fail fail = {0};
-	const char *unfinished = VT_WORD("%s/" SNAPSHOT_UNFINISHED_DIR, d->conf.directory);
-	if (check_vm(d) != EX_DONE || give_up_folder(d, unfinished) != EX_DONE)
+	if (check_vm(d) != EX_DONE)
 		return EX_FAILED;
-	job_begin_change(&d->job);
-	if (correct_definition(d) != EX_DONE)
-		return EX_FAILED;
-	for (const struct def_disk *disk; (disk = disk_on_overlay(&d->live));)
-		if (merge_disk(d, disk) != EX_DONE)
-			return EX_FAILED;
-	if (snapshot_await_saved(d, &fail) < 0)
+	if (snapshot_give_up_folder(d->conf.directory, &fail) < 0)
 		return job_fail(&d->job, "%s", fail.text);
+	job_begin_change(&d->job);
+	if (merge_disks(d) != EX_DONE)
+		return EX_FAILED;
 	vm_quiesce_clean_up(d->conf.name, d->dom); /* after a run that was killed */
-	remove_overlays(d);
-	if (dir_kind(unfinished) != DIR_ABSENT && dir_remove_tree(unfinished, &fail) < 0)
+	print_kept(d);
+	if (snapshot_remove_folder(d->conf.directory, &fail) < 0)
 		return job_fail(&d->job, "%s", fail.text);
 	return EX_DONE;
 }
 
 enum exit_code snapshot_delete(struct disks *d)
 {
-	if (!snapshot_has_traces(d)) {
+	const struct vt_snapshot snapshot = snapshot_of(&d->conf, d->conf.directory);
+	if (!vt_snapshot_exists(&snapshot)) {
 		job_print(&d->job, "has no snapshot");
 		return EX_DONE;
 	}

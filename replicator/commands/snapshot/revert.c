@@ -1,9 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * vmtwin revert: returns a VM to its snapshot. While the VM is off, it gets new overlays on the
- * snapshot's images, and the snapshot's NVRAM, TPM and definition. Meanwhile the mark of a restore
- * keeps both hosts from starting it. No step changes the snapshot, so a further run simply starts
- * from the beginning.
+ * vmtwin revert: switches a VM off, and takes its files back to its snapshot
+ * (vm/snapshot/revert.h). Meanwhile the mark of a restore keeps both hosts from starting it.
  */
 #include <errno.h>
 #include <libvirt/virterror.h>
@@ -11,7 +9,6 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "base/os/dir.h"
 #include "base/os/replace.h"
 #include "base/paths.h"
 #include "base/report/unit_log.h"
@@ -23,23 +20,19 @@
 #include "commands/job/room.h"
 #include "commands/snapshot/snapshot.h"
 #include "vm/disks/dependents.h"
-#include "vm/disks/disks.h"
-#include "vm/files/file.h"
-#include "vm/files/seal.h"
-#include "vm/definition/genid.h"
-#include "vm/disks/next_start.h"
 #include "vm/running/qemu_proc.h"
 #include "vm/disks/restoring.h"
-#include "vm/disks/spare.h"
 #include "vm/running/connect.h"
 #include "vm/running/domain.h"
 #include "vm/unit/dirs.h"
 #include "vm/unit/tree.h"
+#include "vm/inventory/edits.h"
+#include "vm/snapshot/revert.h"
 
 /* This file in SNAPSHOT_DIR means that a revert has stopped the VM, and must start it again. */
 #define STARTS "starts"
 #define NEEDED_BYTES (4u << 20) /* the old overlays are freed at once */
-#define CLOCKS_DIFFER_S 600	/* at most, between the hosts that have set the files' times */
+#define LOCK_MS 30000
 
 struct revert {
 	struct job job; /* its subject is the unit */
@@ -50,8 +43,7 @@ struct revert {
 	char files[DIR_PATH_MAX]; /* this host's copy of the unit */
 	struct vt_snapshot snapshot;
 	bool half_done, starts;
-	char *xml;	   /* the snapshot's definition */
-	struct def_vm def; /* of xml */
+	virConnectPtr conn;
 };
 
 static const char *in_snapshot(const char *files, const char *name, char out[DIR_PATH_MAX])
@@ -78,7 +70,7 @@ static enum exit_code inspect_unit(struct revert *r)
 	dir_join(r->files, r->conf.store, "data");
 	const char *unfinished = vm_unfinished_job(r->files);
 	r->half_done = unfinished && strcmp(unfinished, "revert") == 0;
-	r->snapshot = snapshot_inspect(r->files);
+	r->snapshot = snapshot_of(&r->conf, r->files);
 	r->starts = !vm->disabled || access(in_snapshot(r->files, STARTS, path), F_OK) == 0;
 	if (unfinished && !r->half_done)
 		return job_fail(job, "its restore is half done; to finish it, run `%s`",
@@ -107,131 +99,40 @@ static enum exit_code ask(struct revert *r)
 	return ask_confirmation(r->job.subject, r->yes);
 }
 
-static struct vt_walk walk_of(const struct revert *r, const struct def_vm *def)
+static void print_added_disks(const struct revert *r, const struct records *records,
+			      const struct snapshot_revert *plan)
 {
-	return vt_layers_of(def, (struct vt_disks){.directory = r->conf.directory,
-						   .at = r->conf.directory});
-}
-
-static bool is_lasting_top(const struct vt_layer *layer)
-{
-	return vt_layer_is_top(layer) && layer->disk->lasting;
-}
-
-static bool is_top_image(const struct revert *r, const struct def_vm *def, const char *path)
-{
-	struct vt_walk walk = walk_of(r, def);
-	for (const struct vt_layer *l; (l = vt_layers_next(&walk));)
-		if (is_lasting_top(l) && strcmp(l->path, path) == 0)
-			return true;
-	return false;
-}
-
-/* A person may have merged an overlay with virsh, or entered the image below it again. */
-static enum exit_code check_images(struct revert *r, const struct def_vm *present)
-{
-	struct stat st;
-	struct vt_walk walk = walk_of(r, &r->def);
-	for (const struct vt_layer *l; (l = vt_layers_next(&walk));) {
-		if (!is_lasting_top(l))
-			continue;
-		if (l->place != VT_IN_UNIT || vm_stat_unsealed(l->path, &st) != 0)
-			return job_fail(&r->job, "the snapshot needs %s, which is not in the unit",
-					l->name);
-		if (is_top_image(r, present, l->path) ||
-		    st.st_mtime > r->snapshot.time + CLOCKS_DIFFER_S)
-			return job_fail(&r->job,
-					"%s has been written to since the snapshot, so that is "
-					"worthless; run `%s`",
-					l->path,
-					VT_SHELL("vmtwin", "snapshot", r->conf.name, "--delete"));
-	}
-	return EX_DONE;
-}
-
-static void print_added_disks(const struct revert *r, const struct def_vm *present)
-{
-	struct vt_walk walk = walk_of(r, present);
-	for (const struct vt_layer *l; (l = vt_layers_next(&walk));)
-		if (is_lasting_top(l) && !snapshot_is_overlay(l->path))
+	DEF_AUTO struct def_vm def = def_read(plan->xml);
+	const struct inventory_want *wants = records_wants(records, &def);
+	for (const struct inventory_disk *disk = records->inventory->disks; disk; disk = disk->next)
+		if (disk->attached && !inventory_is_wanted(wants, disk->top->path) &&
+		    !g_strv_contains(plan->given_up, disk->top->path))
 			job_print(&r->job,
 				  "the snapshot does not have today's disk %s. Its image %s is "
 				  "kept",
-				  l->target, l->name);
-}
-
-/* An unusable present definition is no error here: it is a good reason for a revert. */
-static enum exit_code check_present_vm(struct revert *r)
-{
-	struct vt_fail ignored;
-	struct vm_saved saved = {.intact = false};
-	char *xml = vm_next_definition(&r->conf, r->conf.directory, &saved, &ignored);
-	DEF_AUTO struct def_vm present = def_read(xml);
-	enum exit_code code = check_images(r, &present);
-	if (code == EX_DONE)
-		print_added_disks(r, &present);
-	vm_saved_free(&saved);
-	free(xml);
-	return code;
-}
-
-static enum exit_code read_snapshot(struct revert *r)
-{
-	char path[DIR_PATH_MAX];
-	struct vt_fail doubt = {0}, why = {0};
-	r->xml =
-	    vm_read_file(in_snapshot(r->conf.directory, SNAPSHOT_DEFINITION, path), &doubt, &why);
-	if (!r->xml || doubt.code != 0)
-		return job_fail(&r->job, "%s cannot be used: %s", path,
-				r->xml ? doubt.text : why.text);
-	r->def = def_read(r->xml);
-	if (strcmp(r->def.name, r->conf.domain) != 0)
-		return job_fail(&r->job, "%s is not a definition of %s", path, r->conf.domain);
-	return EX_DONE;
-}
-
-/* Returns true for an overlay that the revert deletes. */
-static bool is_given_up(const struct revert *r, const char *path)
-{
-	char base[VT_PATH_MAX];
-	return snapshot_is_overlay(path) && snapshot_base_of(path, base) &&
-	       is_top_image(r, &r->def, base);
-}
-
-static enum exit_code check_dependents(struct revert *r)
-{
-	struct vt_fail fail = {0};
-	int rc = 0;
-	virConnectPtr conn = vm_libvirt_open(VT_LIBVIRT_URI);
-	if (!conn)
-		return job_fail(&r->job, "libvirt does not answer: %s", virGetLastErrorMessage());
-	VT_DIR_EACH (entry, r->conf.directory) {
-		const char *path = VT_WORD("%s/%s", r->conf.directory, entry.name);
-		if (rc == 0 && is_given_up(r, path))
-			rc = vm_check_no_dependent(conn, &r->conf, path, &fail);
-	}
-	virConnectClose(conn);
-	if (rc < 0)
-		return job_fail(&r->job, "%s, which this would delete", fail.text);
-	return EX_DONE;
+				  disk->target, disk->top->path);
 }
 
 static enum exit_code check(struct revert *r)
 {
 	char path[DIR_PATH_MAX];
 	struct job *job = &r->job;
-	if (read_snapshot(r) != EX_DONE ||
-	    snapshot_check_no_libvirt_snapshots(job, &r->conf, r->conf.directory) != EX_DONE ||
-	    check_dependents(r) != EX_DONE)
-		return EX_FAILED;
 	struct vt_fail fail = {0};
-	if (snapshot_check_states(&r->def, r->conf.directory, &fail) < 0)
+	struct snapshot_revert plan;
+	RECORDS_AUTO struct records *records =
+	    records_of_unit(&r->conf, r->conf.directory, r->conn);
+	if (snapshot_check_no_libvirt_snapshots(job, &r->conf, r->conf.directory) != EX_DONE)
+		return EX_FAILED;
+	if (snapshot_plan_revert(records, &r->conf, &plan, &fail) < 0)
 		return job_fail(job, "%s", fail.text);
+	for (const char **overlay = plan.given_up; *overlay; overlay++)
+		if (vm_check_no_dependent(r->conn, &r->conf, *overlay, &fail) < 0)
+			return job_fail(job, "%s, which this would delete", fail.text);
 	const struct room_need need = {&r->conf, "the revert", NEEDED_BYTES, NEEDED_BYTES};
 	bool frees_needed_space = r->snapshot.bytes >= NEEDED_BYTES;
 	if (!frees_needed_space && room_check(job, &need) != EX_DONE)
 		return EX_FAILED;
-	if (!r->half_done && !job_could_start(job, job->subject, job->self, r->xml))
+	if (!r->half_done && !job_could_start(job, job->subject, job->self, plan.xml))
 		return job_fail(job,
 				"the VM would not start from the snapshot: %s. If that is about a "
 				"disk or a device which you no longer need, remove it from %s on "
@@ -239,7 +140,8 @@ static enum exit_code check(struct revert *r)
 				job->output,
 				in_snapshot(r->conf.directory, SNAPSHOT_DEFINITION, path),
 				job->self);
-	return check_present_vm(r);
+	print_added_disks(r, records, &plan);
+	return EX_DONE;
 }
 
 /* ---- the change ------------------------------------------------------------------------------ */
@@ -270,73 +172,24 @@ static enum exit_code switch_off(struct revert *r)
 	return EX_DONE;
 }
 
-static int remove_overlays(const struct revert *r, struct vt_fail *fail)
-{
-	VT_DIR_EACH (entry, r->conf.directory) {
-		const char *path = VT_WORD("%s/%s", r->conf.directory, entry.name);
-		if (is_given_up(r, path) && unlink(path) != 0)
-			return vt_fail(fail, -errno, "cannot delete %s: %s", path, strerror(errno));
-	}
-	return 0;
-}
-
-/* Changes the XML of r->def, whose values stay those of the snapshot. */
-static int add_overlays(const struct revert *r, struct vm_saved *saved, struct vt_fail *fail)
-{
-	char overlay[VT_PATH_MAX];
-	struct vt_walk walk = walk_of(r, &r->def);
-	for (const struct vt_layer *l; (l = vt_layers_next(&walk));) {
-		if (!is_lasting_top(l))
-			continue;
-		struct vm_disk *disk = vm_saved_add_disk(saved, l->target);
-		if (!disk)
-			return vt_fail(fail, -ENOMEM, "out of memory");
-		if (snapshot_make_overlay(r->conf.directory, l, overlay, fail) < 0)
-			return fail->code;
-		vm_real_path(overlay, disk->image);
-		strcpy(disk->format, "qcow2");
-	}
-	for (const struct def_disk *disk = r->def.disks; disk; disk = disk->next)
-		if (disk->lasting)
-			vm_disks_set_image(disk->image.node,
-					   vm_saved_disk(saved, disk->target)->image, "qcow2");
-	return 0;
-}
-
-static int write_definition(const struct revert *r, const struct vm_saved *saved,
-			    struct vt_fail *fail)
-{
-	char *xml = vm_disks_format_xml(r->def.doc);
-	char *renewed = NULL, *text = NULL;
-	if (xml) {
-		renewed = vm_genid_renew(xml, vt_random_u64(), vt_random_u64());
-		text = vm_saved_format(renewed ? renewed : xml, saved);
-	}
-	int rc = -ENOMEM;
-	if (text)
-		rc = vt_put_file(r->conf.directory, VT_WORD("%s.xml", r->conf.domain), text, 0600);
-	free(text);
-	free(renewed);
-	free(xml);
-	if (rc < 0)
-		return vt_fail(fail, rc, "cannot write the VM's definition: %s", strerror(-rc));
-	return 0;
-}
-
+/* libvirt gets the definition at once, because a person may edit the VM next. Its start does too.
+ */
 static int replace_files(const struct revert *r, struct vt_fail *fail)
 {
-	const char *directory = r->conf.directory;
-	struct vm_saved saved = {.host = VM_SAVED_BY_NO_HOST, .off = true};
-	vm_spare_list(&r->def, directory, &saved.states);
-	int rc = remove_overlays(r, fail);
-	if (rc == 0)
-		rc = add_overlays(r, &saved, fail);
-	if (rc == 0)
-		rc = snapshot_restore_states(&r->def, directory, fail);
-	if (rc == 0)
-		rc = write_definition(r, &saved, fail);
-	vm_saved_free(&saved);
-	return rc;
+	struct vt_fail ignored;
+	struct snapshot_revert plan;
+	RECORDS_AUTO struct records *records =
+	    records_of_unit(&r->conf, r->conf.directory, r->conn);
+	if (records_lock(records, LOCK_MS, fail) < 0 ||
+	    snapshot_plan_revert(records, &r->conf, &plan, fail) < 0 ||
+	    snapshot_revert(records, &plan, fail) < 0)
+		return fail->code;
+	virDomainPtr dom = vm_domain_of_unit(r->conn, &r->conf, &ignored);
+	if (dom) {
+		records_define(records, dom, &ignored);
+		virDomainFree(dom);
+	}
+	return 0;
 }
 
 static enum exit_code put_mark(struct revert *r)
@@ -434,6 +287,9 @@ static enum exit_code revert(struct revert *r)
 		return EX_FAILED;
 	if (r->snapshot.time != confirmed || strcmp(r->primary, job->self) != 0)
 		return job_fail(job, "the unit has moved or changed meanwhile; try again");
+	r->conn = vm_libvirt_open(VT_LIBVIRT_URI);
+	if (!r->conn)
+		return job_fail(job, "libvirt does not answer: %s", virGetLastErrorMessage());
 	if (check(r) != EX_DONE || switch_off(r) != EX_DONE || replace_under_mark(r) != EX_DONE)
 		return EX_FAILED;
 	return finish(r);
@@ -446,8 +302,8 @@ enum exit_code revert_command(const struct vt_call *call)
 	enum exit_code code = job_begin(&r.job);
 	if (code == EX_DONE)
 		code = revert(&r);
-	def_free(&r.def);
-	free(r.xml);
+	if (r.conn)
+		virConnectClose(r.conn);
 	return job_end(&r.job, code);
 }
 

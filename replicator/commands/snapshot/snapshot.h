@@ -8,6 +8,10 @@
 
 #include "commands/run/disks.h"
 #include "vm/snapshot/files.h"
+#include "vm/snapshot/overlays.h"
+
+/* For the persistent definition, as the unit saves it. */
+#define SNAPSHOT_DEFINITION_FLAGS (VIR_DOMAIN_XML_INACTIVE | VIR_DOMAIN_XML_SECURE)
 
 /* ---- take.c and merge.c; the VM runs on this host ---- */
 
@@ -29,25 +33,24 @@ enum exit_code snapshot_delete(struct disks *d);
  * but neither prints nor logs that the snapshot is deleted. Returns an exit code.
  */
 enum exit_code snapshot_merge(struct disks *d);
-/* Returns true if there is anything for snapshot_merge() to do. */
-bool snapshot_has_traces(const struct disks *d);
 
-/* ---- switch.c ---- */
+/* ---- switch.c; the functions that return int give 0, or a negative errno with fail ---- */
 
+/*
+ * Locks the unit's records, reads d->live and d->defined again, and lets the inventory follow them
+ * in memory. Returns the records, or NULL with fail. The agent saves nothing until they are freed.
+ */
+struct records *snapshot_look(struct disks *d, struct vt_fail *fail);
+/* Follows the VM again, enters its images in libvirt's definition, and writes the records. */
+int snapshot_save(struct disks *d, struct records *r, struct vt_fail *fail);
 /*
  * Calls `change`, which gives the running VM other top images. The guest is suspended from before
- * that until the unit's saved definition names them, so that no takeover can start it from images
- * that lack one of its writes. `change` returns 0, or negative errno with fail, and so does this.
+ * that until the records name them, so that no takeover can start it from images that lack one of
+ * its writes.
  */
-int snapshot_switch_images(struct disks *d,
+int snapshot_switch_images(struct disks *d, struct records *r,
 			   int (*change)(struct disks *d, void *ctx, struct vt_fail *fail),
 			   void *ctx, struct vt_fail *fail);
-
-/*
- * Waits until the unit's saved definition names the running VM's top images, and flushes the unit's
- * directory. Returns 0, or a negative errno with `fail` set, such as -ETIMEDOUT.
- */
-int snapshot_await_saved(const struct disks *d, struct vt_fail *fail);
 
 /* ---- command.c ---- */
 

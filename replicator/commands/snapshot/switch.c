@@ -1,72 +1,85 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* Switches a running VM to other top images, while its guest is suspended. */
+/* Keeps the unit's records in step with a running VM whose images a command changes. */
 #include <errno.h>
 #include <libvirt/virterror.h>
-#include <poll.h>
 #include <signal.h>
-#include <stdlib.h>
 #include <unistd.h>
 
 #include "commands/snapshot/snapshot.h"
-#include "vm/files/file.h"
+#include "vm/disks/disks.h"
+#include "vm/inventory/next_start.h"
 #include "vm/running/quiesce.h"
-#include "vm/disks/saved.h"
-#include "vm/unit/dirs.h"
 
-#define SAVE_S 30 /* the agent saves at once, and at the latest in its next monitor */
-#define POLL_MS 10
+#define LOCK_MS 30000 /* the agent holds the lock for a moment */
 
-static bool names_top_images(const struct disks *d, const struct def_vm *live,
-			     const struct vm_saved *saved)
+/* Reads d->live and d->defined again. Returns the latter's XML, or NULL with fail. */
+static char *follow(struct disks *d, struct records *r, struct vt_fail *fail)
 {
-	struct vt_walk walk = disks_walk(d, live);
-	for (const struct vt_layer *l; (l = vt_layers_next(&walk));) {
-		if (!vt_layer_is_top(l) || !l->disk->lasting || l->place != VT_IN_UNIT)
-			continue;
-		const struct vm_disk *disk = vm_saved_disk(saved, l->target);
-		if (!disk || strcmp(disk->image, l->path) != 0)
-			return false;
+	def_free(&d->live);
+	def_free(&d->defined);
+	d->live = def_query(d->dom, VIR_DOMAIN_XML_SECURE);
+	g_autofree char *xml = virDomainGetXMLDesc(d->dom, SNAPSHOT_DEFINITION_FLAGS);
+	d->defined = def_read(xml);
+	if (!d->live.live || !d->defined.valid) {
+		vt_fail(fail, -EIO, "the VM has ended, or libvirt does not return its definition");
+		return NULL;
 	}
-	return live->valid;
+	records_follow(r, (struct records_report){.live = &d->live, .defined = &d->defined});
+	return g_steal_pointer(&xml);
 }
 
-static bool is_saved(const struct disks *d, const struct def_vm *live)
+/* libvirt follows a switch of images only in some definitions. */
+static char *follow_and_correct(struct disks *d, struct records *r, struct vt_fail *fail)
 {
-	struct vt_fail doubt, ignored;
-	struct vm_saved saved;
-	char *text =
-	    vm_read_file(VT_WORD("%s/%s.xml", d->conf.directory, d->conf.domain), &doubt, &ignored);
-	if (!text)
-		return false;
-	vm_saved_parse(text, &saved);
-	bool named = names_top_images(d, live, &saved);
-	vm_saved_free(&saved);
-	free(text);
-	return named;
+	struct vt_fail ignored;
+	g_autofree char *xml = follow(d, r, fail);
+	if (!xml)
+		return NULL;
+	g_autofree char *right = records_choose(r, xml, RECORDS_RESTART_AHEAD, &ignored);
+	if (!right || strcmp(right, xml) == 0)
+		return g_steal_pointer(&xml);
+	virDomainPtr dom = virDomainDefineXML(d->conn, right);
+	if (!dom) {
+		vt_fail(fail, -EIO, "libvirt does not accept the new definition: %s",
+			virGetLastErrorMessage());
+		return NULL;
+	}
+	virDomainFree(dom);
+	return follow(d, r, fail);
 }
 
-int snapshot_await_saved(const struct disks *d, struct vt_fail *fail)
+struct records *snapshot_look(struct disks *d, struct vt_fail *fail)
 {
-	DEF_AUTO struct def_vm live = def_query(d->dom, 0);
-	uint64_t end_ns = vt_boottime_in_ms(SAVE_S * 1000);
-	while (!is_saved(d, &live)) {
-		if (vt_boottime_ns() > end_ns)
-			return vt_fail(fail, -ETIMEDOUT,
-				       "the cluster has not saved the VM's new images within %d s, "
-				       "and the guest waits until it has; see `vmtwin status`",
-				       SAVE_S);
-		poll(NULL, 0, POLL_MS);
-	}
-	int rc = dir_flush(d->conf.directory);
+	RECORDS_AUTO struct records *r = records_of_unit(&d->conf, d->conf.directory, d->conn);
+	if (records_lock(r, LOCK_MS, fail) < 0 || images_scan(r->images, fail) < 0)
+		return NULL;
+	g_autofree char *xml = follow(d, r, fail);
+	if (!xml)
+		return NULL;
+	return g_steal_pointer(&r);
+}
+
+int snapshot_save(struct disks *d, struct records *r, struct vt_fail *fail)
+{
+	records_forget_images(r);
+	if (images_scan(r->images, fail) < 0)
+		return fail->code;
+	g_autofree char *xml = follow_and_correct(d, r, fail);
+	if (!xml)
+		return fail->code;
+	int rc = records_write(r, xml, xml);
 	if (rc < 0)
-		return vt_fail(fail, rc, "cannot flush %s: %s", d->conf.directory, strerror(-rc));
+		return vt_fail(fail, rc,
+			       "cannot save the VM's images in %s: %s; see `vmtwin status`",
+			       d->conf.directory, strerror(-rc));
 	return 0;
 }
 
-int snapshot_switch_images(struct disks *d,
+int snapshot_switch_images(struct disks *d, struct records *r,
 			   int (*change)(struct disks *d, void *ctx, struct vt_fail *fail),
 			   void *ctx, struct vt_fail *fail)
 {
+	struct vt_fail later;
 	sigset_t all, before;
 	sigfillset(&all);
 	sigprocmask(SIG_BLOCK, &all, &before);
@@ -75,7 +88,7 @@ int snapshot_switch_images(struct disks *d,
 	if (handle >= 0) {
 		rc = change(d, ctx, fail);
 		/* A change that has failed may have been made all the same. */
-		int saved = snapshot_await_saved(d, rc == 0 ? fail : NULL);
+		int saved = snapshot_save(d, r, rc == 0 ? fail : &later);
 		if (rc == 0)
 			rc = saved;
 		if (saved == 0)

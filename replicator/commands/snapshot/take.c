@@ -5,22 +5,19 @@
 #include <stdlib.h>
 #include <unistd.h>
 
-#include "base/os/replace.h"
 #include "base/report/moving.h"
 #include "base/report/unit_log.h"
 #include "base/unit_paths.h"
 #include "commands/job/room.h"
 #include "commands/snapshot/snapshot.h"
-#include "vm/definition/portable.h"
 #include "vm/running/quiesce.h"
 #include "vm/files/tpm.h"
 #include "vm/running/guest_agent.h"
-#include "vm/unit/dirs.h"
+#include "vm/running/domain.h"
 
 #define FIRST_BYTES (64u << 20) /* for the overlays' tables, and the guest's first writes */
 
 struct taking {
-	char folder[DIR_PATH_MAX];
 	char *request; /* libvirt's <domainsnapshot> */
 	bool may_freeze, frozen;
 };
@@ -39,6 +36,13 @@ static enum exit_code check_disk(const struct disks *d, const struct vt_layer *t
 	if (top->place != VT_IN_UNIT)
 		return job_fail(&d->job, "disk %s is not in the unit; run `%s`", top->target,
 				VT_SHELL("vmtwin", "import-disk", d->conf.name, top->target));
+	if (disk->image.pool[0])
+		return job_fail(&d->job,
+				"disk %s is named as a volume of a pool; name it as the file %s "
+				"(`%s`), "
+				"and restart the VM",
+				top->target, top->path,
+				VT_SHELL("virsh", "edit", VM_DOMAIN(d->dom)));
 	if (!is_plain || (strcmp(top->format, "raw") != 0 && strcmp(top->format, "qcow2") != 0))
 		return job_fail(&d->job,
 				"disk %s is not a raw or qcow2 file, or libvirt encrypts it",
@@ -54,13 +58,28 @@ static enum exit_code check_disk(const struct disks *d, const struct vt_layer *t
 	return EX_DONE;
 }
 
+/* A revert obeys the persistent definition, which may be newer than the running VM's. */
+static bool is_covered(const struct disks *d, const struct def_disk *live)
+{
+	const struct def_disk *defined = def_disk(&d->defined, live->target);
+	return live->lasting && snapshot_covers(defined ? defined : live);
+}
+
 static enum exit_code check_vm(struct disks *d)
 {
 	char link[VT_HOST_NAME_MAX];
 	struct vt_walk walk = disks_walk(d, &d->live);
-	for (const struct vt_layer *l; (l = vt_layers_next(&walk));)
-		if (vt_layer_is_top(l) && l->disk->lasting && check_disk(d, l) != EX_DONE)
+	bool covers_any = false;
+	for (const struct vt_layer *l; (l = vt_layers_next(&walk));) {
+		if (!vt_layer_is_top(l) || !is_covered(d, l->disk))
+			continue;
+		if (check_disk(d, l) != EX_DONE)
 			return EX_FAILED;
+		covers_any = true;
+	}
+	if (!covers_any)
+		return job_fail(&d->job, "its definition leaves all disks out of snapshots (`%s`)",
+				VT_SHELL("virsh", "edit", VM_DOMAIN(d->dom)));
 	const char *restart = VT_SHELL("vmtwin", "restart", d->conf.name);
 	for (const struct def_disk *disk = d->defined.disks; disk; disk = disk->next)
 		if (disk->lasting && !def_disk(&d->live, disk->target))
@@ -82,66 +101,62 @@ static enum exit_code check_vm(struct disks *d)
 
 /* ---- while the guest still runs -------------------------------------------------------------- */
 
-static int make_folder(const struct disks *d, const struct taking *t, struct vt_fail *fail)
+static void print_left_out(const struct disks *d, const struct def_disk *disk)
 {
-	char *xml = virDomainGetXMLDesc(d->dom, VIR_DOMAIN_XML_INACTIVE | VIR_DOMAIN_XML_SECURE);
+	if (disk->lasting)
+		job_print(&d->job,
+			  "the definition leaves disk %s out of snapshots, so a revert keeps its "
+			  "data",
+			  disk->target);
+	else if (disk->written && !disk->own)
+		job_print(&d->job,
+			  "disk %s is shared with other VMs, so the snapshot does not have it",
+			  disk->target);
+}
+
+/* Plans the overlays, and writes libvirt's <domainsnapshot> for them to request. */
+static struct snapshot_overlay *plan_overlays(const struct disks *d, const struct records *r,
+					      GString *request)
+{
+	struct snapshot_overlay *overlays = NULL;
+	struct vt_walk walk = disks_walk(d, &d->live);
+	for (const struct vt_layer *l; (l = vt_layers_next(&walk));) {
+		if (!vt_layer_is_top(l))
+			continue;
+		if (!is_covered(d, l->disk)) {
+			print_left_out(d, l->disk);
+			g_string_append_printf(request, "<disk name='%s' snapshot='no'/>",
+					       l->target);
+			continue;
+		}
+		struct snapshot_overlay *overlay = snapshot_plan_overlay(r, l);
+		overlay->next = overlays;
+		overlays = overlay;
+		g_autofree char *disk =
+		    g_markup_printf_escaped("<disk name='%s' snapshot='external' "
+					    "type='file'><driver type='qcow2'/>"
+					    "<source file='%s'/></disk>",
+					    l->target, overlay->path);
+		g_string_append(request, disk);
+	}
+	return overlays;
+}
+
+static int prepare(struct disks *d, struct taking *t, struct vt_fail *fail)
+{
+	RECORDS_AUTO struct records *r = snapshot_look(d, fail);
+	if (!r)
+		return fail->code;
+	g_autofree char *xml = virDomainGetXMLDesc(d->dom, SNAPSHOT_DEFINITION_FLAGS);
 	if (!xml)
 		return vt_fail(fail, -EIO, "libvirt does not return the VM's definition: %s",
 			       virGetLastErrorMessage());
-	char *portable = vm_portable(xml);
-	int rc = -ENOMEM;
-	if (portable)
-		rc = dir_make(t->folder, 0700);
-	if (rc == 0)
-		rc = vt_put_file(t->folder, SNAPSHOT_DEFINITION, portable, 0600);
-	free(portable);
-	free(xml);
-	if (rc < 0)
-		return vt_fail(fail, rc, "cannot write into %s: %s", t->folder, strerror(-rc));
-	return 0;
-}
-
-static int add_disk(const struct disks *d, const struct vt_layer *top, FILE *request,
-		    struct vt_fail *fail)
-{
-	char overlay[VT_PATH_MAX];
-	if (top->disk->written && !top->disk->own)
-		job_print(&d->job,
-			  "disk %s is shared with other VMs, so the snapshot does not have it",
-			  top->target);
-	if (!top->disk->lasting) {
-		fprintf(request, "<disk name='%s' snapshot='no'/>", top->target);
-		return 0;
-	}
-	if (snapshot_make_overlay(d->conf.directory, top, overlay, fail) < 0)
+	if (snapshot_begin_folder(d->conf.directory, xml, fail) < 0)
 		return fail->code;
-	xmlChar *file = xmlEncodeSpecialChars(NULL, (const xmlChar *)overlay);
-	if (!file)
-		return vt_fail(fail, -ENOMEM, "out of memory");
-	fprintf(request,
-		"<disk name='%s' snapshot='external' type='file'><driver type='qcow2'/><source "
-		"file=\"%s\"/></disk>",
-		top->target, file);
-	xmlFree(file);
-	return 0;
-}
-
-static int make_overlays(const struct disks *d, struct taking *t, struct vt_fail *fail)
-{
-	size_t len;
-	int rc = 0;
-	FILE *request = open_memstream(&t->request, &len);
-	if (!request)
-		return vt_fail(fail, -ENOMEM, "out of memory");
-	fputs("<domainsnapshot><disks>", request);
-	struct vt_walk walk = disks_walk(d, &d->live);
-	for (const struct vt_layer *l; rc == 0 && (l = vt_layers_next(&walk));)
-		if (vt_layer_is_top(l))
-			rc = add_disk(d, l, request, fail);
-	fputs("</disks></domainsnapshot>", request);
-	if (fclose(request) != 0)
-		return vt_fail(fail, -ENOMEM, "out of memory");
-	return rc;
+	GString *request = g_string_new("<domainsnapshot><disks>");
+	const struct snapshot_overlay *overlays = plan_overlays(d, r, request);
+	t->request = g_string_free(g_string_append(request, "</disks></domainsnapshot>"), false);
+	return snapshot_make_overlays(r, overlays, ++r->inventory->last_snapshot, xml, xml, fail);
 }
 
 /* ---- the moment ------------------------------------------------------------------------------ */
@@ -152,7 +167,7 @@ static int switch_to_overlays(struct disks *d, void *ctx, struct vt_fail *fail)
 	const unsigned flags =
 	    VIR_DOMAIN_SNAPSHOT_CREATE_DISK_ONLY | VIR_DOMAIN_SNAPSHOT_CREATE_ATOMIC |
 	    VIR_DOMAIN_SNAPSHOT_CREATE_NO_METADATA | VIR_DOMAIN_SNAPSHOT_CREATE_REUSE_EXT;
-	if (snapshot_save_states(&d->live, d->conf.directory, t->folder, fail) < 0)
+	if (snapshot_save_states(&d->live, d->conf.directory, fail) < 0)
 		return fail->code;
 	virDomainSnapshotPtr made = virDomainSnapshotCreateXML(d->dom, t->request, flags);
 	if (!made)
@@ -160,6 +175,14 @@ static int switch_to_overlays(struct disks *d, void *ctx, struct vt_fail *fail)
 			       virGetLastErrorMessage());
 	virDomainSnapshotFree(made);
 	return 0;
+}
+
+static int switch_disks(struct disks *d, struct taking *t, struct vt_fail *fail)
+{
+	RECORDS_AUTO struct records *r = snapshot_look(d, fail);
+	if (!r)
+		return fail->code;
+	return snapshot_switch_images(d, r, switch_to_overlays, t, fail);
 }
 
 /* Without a freeze the snapshot is still worth having: it is what a power cut would leave. */
@@ -173,7 +196,7 @@ static int switch_frozen(struct disks *d, struct taking *t, int handle, struct v
 	if (frozen < 0)
 		job_print(&d->job, "the guest's freeze has failed, or taken more than %d s: %s",
 			  VM_AGENT_FREEZE_S, why.text);
-	int rc = snapshot_switch_images(d, switch_to_overlays, t, fail);
+	int rc = switch_disks(d, t, fail);
 	int thawed = vm_quiesce_thaw(handle, d->conf.name, d->dom, &why);
 	if (thawed < 0)
 		job_print(&d->job, "%s", why.text);
@@ -186,7 +209,7 @@ static int switch_unfrozen(struct disks *d, struct taking *t, struct vt_fail *fa
 {
 	if (vt_moving_is_locked(d->conf.name, NULL))
 		return vt_fail(fail, -EBUSY, "the VM is moving; try again when it has arrived");
-	return snapshot_switch_images(d, switch_to_overlays, t, fail);
+	return switch_disks(d, t, fail);
 }
 
 static int switch_images(struct disks *d, struct taking *t, struct vt_fail *fail)
@@ -207,24 +230,11 @@ static int switch_images(struct disks *d, struct taking *t, struct vt_fail *fail
 	return switch_unfrozen(d, t, fail);
 }
 
-static int complete(const struct disks *d, const struct taking *t, struct vt_fail *fail)
-{
-	int rc =
-	    vt_put_file(t->folder, SNAPSHOT_TIME, VT_WORD("%lld\n", (long long)time(NULL)), 0600);
-	if (rc == 0)
-		rc = dir_move(t->folder, VT_WORD("%s/" SNAPSHOT_DIR, d->conf.directory), false);
-	if (rc < 0)
-		return vt_fail(fail, rc, "cannot complete %s: %s", t->folder, strerror(-rc));
-	return 0;
-}
-
 static int take(struct disks *d, struct taking *t, struct vt_fail *fail)
 {
-	dir_join(t->folder, d->conf.directory, SNAPSHOT_UNFINISHED_DIR);
-	if (make_folder(d, t, fail) < 0 || make_overlays(d, t, fail) < 0 ||
-	    switch_images(d, t, fail) < 0)
+	if (prepare(d, t, fail) < 0 || switch_images(d, t, fail) < 0)
 		return fail->code;
-	return complete(d, t, fail);
+	return snapshot_finish_folder(d->conf.directory, fail);
 }
 
 static enum exit_code refuse_second(const struct disks *d, const struct vt_snapshot *old)
@@ -242,12 +252,12 @@ static enum exit_code check_and_take(struct disks *d, bool may_freeze)
 	struct job *job = &d->job;
 	struct vt_fail fail = {0};
 	struct taking t = {.may_freeze = may_freeze};
-	const struct vt_snapshot old = snapshot_inspect(d->conf.directory);
+	const struct vt_snapshot old = snapshot_of(&d->conf, d->conf.directory);
 	if (old.time)
 		return refuse_second(d, &old);
 	if (snapshot_check_no_libvirt_snapshots(job, &d->conf, d->conf.directory) != EX_DONE)
 		return EX_FAILED;
-	if (snapshot_has_traces(d)) {
+	if (old.unfinished) {
 		job_print(job, "removing what an interrupted command has left of a snapshot");
 		if (snapshot_merge(d) != EX_DONE || disks_refresh(d) != EX_DONE)
 			return EX_FAILED;

@@ -117,6 +117,7 @@ static void read_disk(struct def_vm *def, xmlNode *n, struct def_disk *d)
 	    .readonly = vt_xml_child(n, "readonly"),
 	    .shareable = vt_xml_child(n, "shareable"),
 	    .transient = vt_xml_child(n, "transient"),
+	    .no_snapshot = vt_xml_has(n, "snapshot", "no") || vt_xml_has(n, "snapshot", "manual"),
 	    .discards = vt_xml_has(driver, "discard", "unmap"),
 	    .reports_full = vt_xml_has(driver, "error_policy", "report") ||
 			    vt_xml_has(driver, "error_policy", "ignore") ||

@@ -51,6 +51,7 @@ struct def_disk {
 	bool written;	   /* the guest writes to it: it is neither a drive nor read-only */
 	bool own;	   /* written, and not shared with other VMs */
 	bool lasting;	   /* own, and not transient: the guest expects to find its data again */
+	bool no_snapshot;  /* the definition leaves it out of snapshots */
 	bool optional;	   /* the VM is started without its medium */
 	bool encrypted;	   /* at least one layer is encrypted */
 	struct def_image mirror; /* where a block job writes; without one its node is NULL */

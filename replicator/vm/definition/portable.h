@@ -5,8 +5,7 @@
  * again when it is given the result.
  *
  * VIR_DOMAIN_XML_MIGRATABLE does not serve: snapshots and checkpoints lack that flag, it also drops
- * settings of the user's, and it would change each definition, whose checksum older releases
- * compare with libvirt's plain XML.
+ * settings of the user's, and it would change each definition, whose checksum is stored.
  */
 #ifndef VMTWIN_VM_DEFINITION_PORTABLE_H
 #define VMTWIN_VM_DEFINITION_PORTABLE_H

@@ -8,7 +8,6 @@
 #include "base/os/dir.h"
 #include "base/paths.h"
 #include "base/text/shell.h"
-#include "vm/disks/overlays.h"
 #include "vm/disks/volume.h"
 
 /* flags chooses between the domain's two definitions. */
@@ -24,6 +23,11 @@ static int check_domain(virDomainPtr dom, unsigned flags, struct vt_disks where,
 		if (l->path[0] && vt_path_within(l->path, path))
 			return vt_fail(fail, -EBUSY, "disk %s of the VM %s needs %s", l->target,
 				       def.name, l->path);
+	for (const struct def_need *need = def.needs; need; need = need->next) {
+		const struct vt_layer file = vt_layers_locate(where, need->name);
+		if (need->name[0] == '/' && vt_path_within(file.path, path))
+			return vt_fail(fail, -EBUSY, "the VM %s needs %s", def.name, file.path);
+	}
 	return 0;
 }
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Other VMs that need a unit's images, as linked clones do. */
+/* Other VMs that need a unit's files, as clones do. */
 #ifndef VMTWIN_VM_DISKS_DEPENDENTS_H
 #define VMTWIN_VM_DISKS_DEPENDENTS_H
 

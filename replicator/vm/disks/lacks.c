@@ -36,24 +36,6 @@ bool vm_needed_layer_is_missing(const struct vt_layer *l)
 	return l->error != 0 && !l->copy && !(l->disk->optional && vt_layer_is_top(l));
 }
 
-static void search_disk(struct search *s, const struct def_disk *disk, const struct vm_disk *used)
-{
-	char path[VT_PATH_MAX];
-	struct def_disk alone = *disk;
-	struct def_image *top = &alone.image;
-	alone.next = NULL;
-	if (top->pool[0] && used && used->image[0] &&
-	    !(s->where.volume && s->where.volume(s->where.libvirt, top->pool, top->name, path)))
-		*top = (struct def_image){.type = "file",
-					  .format = used->format,
-					  .name = used->image,
-					  .pool = ""};
-	struct vt_walk walk = {.where = s->where, .disk = &alone};
-	for (const struct vt_layer *l; (l = vt_layers_next(&walk));)
-		if (vm_needed_layer_is_missing(l))
-			add(s, l, disk, false);
-}
-
 static void search_need(struct search *s, const struct def_need *n)
 {
 	static const bool is_file[DEF_NEED_KINDS] =
@@ -79,7 +61,7 @@ static void search_states(struct search *s, const struct vm_states *had)
 }
 
 const struct vm_missing_file *vm_find_missing_files(struct def_vm *def, struct vt_disks where,
-						    const struct vm_saved *saved)
+						    const struct vm_states *had)
 {
 	static const struct vm_missing_file unread = {.of = "the VM",
 						      .name = "a readable definition",
@@ -87,11 +69,13 @@ const struct vm_missing_file *vm_find_missing_files(struct def_vm *def, struct v
 						      .error = EINVAL};
 	const struct vm_missing_file *first = NULL;
 	struct search s = {.def = def, .where = where, .end = &first};
-	for (const struct def_disk *disk = def->disks; disk; disk = disk->next)
-		search_disk(&s, disk, saved ? vm_saved_disk(saved, disk->target) : NULL);
+	struct vt_walk walk = vt_layers_of(def, where);
+	for (const struct vt_layer *l; (l = vt_layers_next(&walk));)
+		if (vm_needed_layer_is_missing(l))
+			add(&s, l, l->disk, false);
 	for (const struct def_need *n = def->needs; n; n = n->next)
 		search_need(&s, n);
-	if (saved)
-		search_states(&s, &saved->states);
+	if (had)
+		search_states(&s, had);
 	return def->valid ? first : &unread;
 }

@@ -28,11 +28,11 @@ struct vm_missing_file {
  * A file that exists outside of the unit is not missing; vt_layers_of() finds such files.
  *
  * where gives the unit's directory, and where its files are now: a view, a fetched backup, or the
- * store. saved is the record of the saved definition, or NULL. It shows which states the VM has
- * had, and which file a volume is if libvirt cannot be asked.
+ * store. `had` lists the states that the VM has had, as its inventory does, or is NULL. def is
+ * the definition that the VM starts with (vm/inventory/next_start.h).
  */
 const struct vm_missing_file *vm_find_missing_files(struct def_vm *def, struct vt_disks where,
-						    const struct vm_saved *saved);
+						    const struct vm_states *had);
 /*
  * Returns true if this layer is missing or unreadable, and the VM needs it to start. This is the
  * rule of vm_find_missing_files, for callers that walk the layers anyway.

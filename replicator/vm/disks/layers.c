@@ -4,6 +4,7 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <linux/magic.h>
+#include <stdlib.h>
 #include <sys/vfs.h>
 #include <unistd.h>
 
@@ -116,6 +117,15 @@ bool vt_path_hangs(const char *path)
 	char real[VT_PATH_MAX];
 	const struct vt_disks anywhere = {.directory = "", .at = ""};
 	return vt_has_shares() && resolve(&anywhere, "", path, real) == ETIMEDOUT;
+}
+
+void vm_real_path(const char *path, char out[VT_PATH_MAX])
+{
+	char *real = NULL;
+	if (!vt_path_hangs(path))
+		real = realpath(path, NULL);
+	snprintf(out, VT_PATH_MAX, "%.*s", VT_PATH_MAX - 1, real ? real : path);
+	free(real);
 }
 
 /* ---- what names a layer ---------------------------------------------------------------------- */

@@ -81,5 +81,10 @@ bool vt_layer_is_top(const struct vt_layer *layer);
 struct vt_layer vt_layers_locate(struct vt_disks where, const char *name);
 /* Returns true if the path leads to a share that does not answer. */
 bool vt_path_hangs(const char *path);
+/*
+ * Writes path with its symbolic links resolved to out, or path unchanged if there is no such file
+ * or its share does not answer.
+ */
+void vm_real_path(const char *path, char out[VT_PATH_MAX]);
 
 #endif

@@ -3,8 +3,10 @@
 #ifndef VMTWIN_VM_DISKS_RESTORING_H
 #define VMTWIN_VM_DISKS_RESTORING_H
 
-#include "vm/disks/overlays.h"
+#include <stdbool.h>
 
+/* A folder in the unit's directory for what has been put aside. No image is looked for there. */
+#define VM_UNUSED_DIR "unused"
 #define VM_RESTORING ".restoring" /* the files may be those of two VMs: none is started */
 #define VM_RESTORED ".restored"	  /* the files are complete, and the VM has not run since */
 #define VM_RESTORE_WORK VM_UNUSED_DIR "/restoring"

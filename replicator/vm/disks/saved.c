@@ -130,14 +130,6 @@ struct vm_disk *vm_saved_add_disk(struct vm_saved *saved, const char *target)
 	return d;
 }
 
-const struct vm_disk *vm_saved_outside(const struct vm_saved *saved)
-{
-	for (unsigned i = 0; i < saved->disk_count; i++)
-		if (saved->disk[i].outside[0])
-			return &saved->disk[i];
-	return NULL;
-}
-
 bool vm_states_have(const struct vm_states *states, const char *path)
 {
 	for (unsigned i = 0; i < states->count; i++)
@@ -235,12 +227,17 @@ uint64_t vm_saved_sum(const char *xml)
 	return XXH3_64bits(xml, strlen(xml));
 }
 
-bool vm_saved_had_sum(const char *xml, uint64_t sum)
+uint64_t vm_saved_portable_sum(const char *xml)
 {
 	char *portable = vm_portable(xml);
-	bool had = vm_saved_sum(xml) == sum || (portable && vm_saved_sum(portable) == sum);
+	uint64_t sum = vm_saved_sum(portable ? portable : xml);
 	free(portable);
-	return had;
+	return sum;
+}
+
+bool vm_saved_had_sum(const char *xml, uint64_t sum)
+{
+	return vm_saved_sum(xml) == sum || vm_saved_portable_sum(xml) == sum;
 }
 
 void vm_saved_parse(const char *text, struct vm_saved *out)
@@ -321,28 +318,4 @@ void vm_saved_host(char out[VT_HOST_NAME_MAX + 1])
 	struct utsname u;
 	bool known = uname(&u) == 0;
 	snprintf(out, VT_HOST_NAME_MAX + 1, "%s", known ? u.nodename : "");
-}
-
-bool vm_saved_is_older(const struct vm_saved *saved, const char *text, const char *host,
-		       const char *xml)
-{
-	return saved->intact && strcmp(saved->host, host) == 0 &&
-	       !vm_portable_same(text, saved->xml_len, xml);
-}
-
-const struct vm_unused *vm_saved_find(const struct vm_saved *saved, const char *path)
-{
-	for (unsigned i = 0; i < saved->unused_count; i++)
-		if (strcmp(saved->unused[i].path, path) == 0)
-			return &saved->unused[i];
-	return NULL;
-}
-
-bool vm_saved_unused(const struct vm_saved *saved, const struct vm_overlay *o)
-{
-	const struct vm_unused *u = vm_saved_find(saved, o->path);
-	if (u && u->writer == VM_WRITER_OTHER)
-		return true;
-	return u && u->size == o->size && u->written.tv_sec == o->written.tv_sec &&
-	       u->written.tv_nsec == o->written.tv_nsec;
 }

@@ -1,14 +1,16 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * The saved definition as a text: libvirt's XML in its portable form (portable.h), then a comment
- * that records which host saved it, its checksum, where the VM's data was, and which overlays it
- * had finished with at that time. A file that a person wrote or changed has no such comment, or
- * another checksum.
+ * that records which host saved it, its checksum, and the main facts of the inventory
+ * (vm/inventory/comment.h). A file that a person wrote or changed has no such comment, or another
+ * checksum.
  */
 #ifndef VMTWIN_VM_DISKS_SAVED_H
 #define VMTWIN_VM_DISKS_SAVED_H
 
-#include "vm/disks/overlays.h"
+#include <time.h>
+
+#include "vm/files/image.h"
 
 /* No host has this name. So each takes such a file for newer than what its own libvirt has. */
 #define VM_SAVED_BY_NO_HOST "(restore)"
@@ -36,9 +38,7 @@ struct vm_disk {
 	char target[64];		     /* vda */
 	char image[VT_PATH_MAX], format[32]; /* the newest one that the unit has; "": none */
 	char outside[VT_PATH_MAX]; /* has newer data, on the saving host alone; "": nothing has */
-	/* The definition was changed while the VM wrote to the image, and does not name it. It is
-	 * given up only by an orderly stop. */
-	bool undefined;
+	bool undefined; /* the definition was changed while the VM ran, and does not name it */
 };
 
 #define VM_STATES_MAX 4
@@ -62,14 +62,10 @@ struct vm_saved {
 	unsigned disk_count, unused_count, unused_room;
 	struct vm_disk *disk;
 	struct vm_unused *unused;
-	/* Not in the text: when a person wrote the XML that is to be started; 0: nobody did. */
-	struct timespec entered;
 };
 
 /* Appends a zeroed entry to the unused overlays and returns it, or NULL if out of memory. */
 struct vm_unused *vm_saved_add(struct vm_saved *saved);
-/* Returns the entry of the unused overlay with this path, or NULL. */
-const struct vm_unused *vm_saved_find(const struct vm_saved *saved, const char *path);
 /*
  * Returns the entry of the disk with this target, adding an empty one if needed. Returns NULL if
  * out of memory, or if there are too many disks.
@@ -77,8 +73,6 @@ const struct vm_unused *vm_saved_find(const struct vm_saved *saved, const char *
 struct vm_disk *vm_saved_add_disk(struct vm_saved *saved, const char *target);
 /* Returns the entry of the disk with this target, or NULL. */
 const struct vm_disk *vm_saved_disk(const struct vm_saved *saved, const char *target);
-/* Returns the first disk whose newest data is outside the unit, or NULL. */
-const struct vm_disk *vm_saved_outside(const struct vm_saved *saved);
 
 /* Returns true if the set contains path. */
 bool vm_states_have(const struct vm_states *states, const char *path);
@@ -91,9 +85,11 @@ void vm_saved_free(struct vm_saved *saved);
 void vm_saved_host(char out[VT_HOST_NAME_MAX + 1]);
 /* Returns the checksum of xml, as saved definitions record it. */
 uint64_t vm_saved_sum(const char *xml);
+/* Returns the checksum of xml's portable form. */
+uint64_t vm_saved_portable_sum(const char *xml);
 /*
- * Returns true if sum is the checksum of xml's portable form, or of xml itself, as an older release
- * saved it.
+ * Returns true if sum is the checksum of xml's portable form, or of xml itself, as old units have
+ * it stored.
  */
 bool vm_saved_had_sum(const char *xml, uint64_t sum);
 /*
@@ -106,16 +102,5 @@ void vm_saved_parse(const char *text, struct vm_saved *out);
  * caller frees it. Returns NULL if out of memory.
  */
 char *vm_saved_format(const char *xml, const struct vm_saved *saved);
-/*
- * Returns true if libvirt's definition on `host` (xml) is newer than the saved text: that host
- * saved the text, it is intact, and xml differs from it now. saved is the parsed text.
- */
-bool vm_saved_is_older(const struct vm_saved *saved, const char *text, const char *host,
-		       const char *xml);
-/*
- * Returns true if saved lists this overlay as unused, and nobody but others (VM_WRITER_OTHER) has
- * written to it since.
- */
-bool vm_saved_unused(const struct vm_saved *saved, const struct vm_overlay *overlay);
 
 #endif

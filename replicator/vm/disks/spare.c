@@ -40,14 +40,15 @@ bool vm_spare_is_missing(const char *path)
 	return errno == ENOENT;
 }
 
-void vm_spare_record(const struct def_vm *def, const char *directory, const struct vm_saved *old,
-		     struct vm_saved *fresh)
+void vm_spare_record(const struct def_vm *def, const char *directory, struct vm_states *had)
 {
+	const struct vm_states before = *had;
 	struct vm_states all;
 	vm_spare_list(def, directory, &all);
+	had->count = 0;
 	for (unsigned i = 0; i < all.count; i++)
-		if (vm_states_have(&old->states, all.path[i]) || !vm_spare_is_missing(all.path[i]))
-			vm_states_add(&fresh->states, all.path[i]);
+		if (vm_states_have(&before, all.path[i]) || !vm_spare_is_missing(all.path[i]))
+			vm_states_add(had, all.path[i]);
 }
 
 static const char *copy_of(const char *directory, const char *path, char out[VM_SPARE_PATH])

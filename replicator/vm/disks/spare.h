@@ -2,7 +2,7 @@
 /*
  * libvirt deletes the state of a TPM when its domain is undefined, and the NVRAM if asked to, and
  * makes new ones at the next start without a word. So the unit has a copy of each in spare/, which
- * libvirt does not know, and the saved definition records that the VM has had them.
+ * libvirt does not know, and the inventory records that the VM has had them.
  */
 #ifndef VMTWIN_VM_DISKS_SPARE_H
 #define VMTWIN_VM_DISKS_SPARE_H
@@ -15,9 +15,8 @@
 
 /* Sets out to the paths of the domain's TPM state and NVRAM files, whether they exist or not. */
 void vm_spare_list(const struct def_vm *def, const char *directory, struct vm_states *out);
-/* Adds to fresh->states the domain's state files that exist, or that `old` lists. */
-void vm_spare_record(const struct def_vm *def, const char *directory, const struct vm_saved *old,
-		     struct vm_saved *fresh);
+/* Makes `had` list the domain's state files that exist, or that it has listed before. */
+void vm_spare_record(const struct def_vm *def, const char *directory, struct vm_states *had);
 /* Returns true if the file does not exist, or is empty. */
 bool vm_spare_is_missing(const char *path);
 /* Returns true if both the state file at path and its spare copy are missing or empty. */

@@ -17,7 +17,8 @@
 #define VERSION_2_HEAD 72
 #define EXTENSION_FORMAT 0xe2792acau
 #define EXTENSION_DATA_FILE 0x44415441u
-#define EXTENSIONS_MAX 64 /* the format knows five kinds */
+#define L1_BYTES_MAX (32u << 20) /* as in QEMU */
+#define EXTENSIONS_MAX 64	 /* the format knows five kinds */
 
 bool vt_path_inside(const char *path, const char *dir)
 {
@@ -152,6 +153,27 @@ int vt_image_read(int fd, struct vt_image *out, char name[VT_PATH_MAX])
 		out->len = 0;
 	name[out->len] = '\0';
 	return 1;
+}
+
+/* Without an entry in the first level of its map, an image has no table of the second. */
+bool vt_image_is_empty(int fd)
+{
+	static const uint8_t zeros[4096];
+	uint8_t head[VT_IMAGE_HEAD], entries[sizeof zeros];
+	if (pread(fd, head, sizeof head, 0) != sizeof head)
+		return false;
+	uint64_t left = 8 * big_endian(head + 36, 4), at = big_endian(head + 40, 8);
+	if (left > L1_BYTES_MAX || at > INT64_MAX - L1_BYTES_MAX)
+		return false;
+	while (left > 0) {
+		size_t len = left < sizeof entries ? (size_t)left : sizeof entries;
+		if (pread(fd, entries, len, (off_t)at) != (ssize_t)len ||
+		    memcmp(entries, zeros, len) != 0)
+			return false;
+		at += len;
+		left -= len;
+	}
+	return true;
 }
 
 /* A name that is too long is truncated, and so names no file that exists. */

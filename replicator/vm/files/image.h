@@ -44,6 +44,9 @@ bool vt_image_parse(const uint8_t head[VT_IMAGE_HEAD], struct vt_image *out);
  */
 int vt_image_read(int fd, struct vt_image *out, char name[VT_PATH_MAX]);
 
+/* Returns true if fd is a qcow2 image that certainly has no cluster of its own. */
+bool vt_image_is_empty(int fd);
+
 /*
  * Turns the first sector of a qcow2 image into that of an empty image with the same size and
  * features. That one is clean and not encrypted, and names no snapshot or other file.

@@ -175,7 +175,7 @@ static bool starts_on(const struct def_vm *defined, struct vt_disks where, const
 bool vm_overlay_is_given_up(virConnectPtr conn, const struct vt_unitconf *unit,
 			    struct vm_only_copy *out)
 {
-	if (!conn)
+	if (!conn || (unit->directory[0] && !unit->drbd))
 		return false;
 	virDomainPtr dom = virDomainLookupByName(conn, unit->domain);
 	if (!dom)
@@ -184,10 +184,7 @@ bool vm_overlay_is_given_up(virConnectPtr conn, const struct vt_unitconf *unit,
 	DEF_AUTO struct def_vm live = def_query(dom, 0);
 	DEF_AUTO struct def_vm defined = def_query(dom, VIR_DOMAIN_XML_INACTIVE);
 	virDomainFree(dom);
-	const char *directory = unit->drbd ? "" : unit->directory;
-	const struct vt_disks where =
-	    vt_disks_with_volumes(conn, directory,
-				  directory[0] ? VT_WORD("%s/data", unit->store) : "");
+	const struct vt_disks where = vt_disks_with_volumes(conn, "", "");
 	struct vt_walk walk = vt_layers_of(&live, where);
 	for (const struct vt_layer *l; live.live && (l = vt_layers_next(&walk));) {
 		bool is_base = l->depth > 0 && l->disk->lasting && !l->copy && l->path[0];
@@ -198,12 +195,8 @@ bool vm_overlay_is_given_up(virConnectPtr conn, const struct vt_unitconf *unit,
 			   "older image %.400s, so the next start would lack what the guest has "
 			   "written since",
 			   l->target, unit->domain, l->path);
-		if (directory[0])
-			VT_SHELL_TO(out->command, sizeof out->command, "vmtwin", "import-disk",
-				    unit->name, l->target);
-		else
-			VT_SHELL_TO(out->command, sizeof out->command, "virsh", "edit",
-				    vt_domain(live.uuid, unit->domain));
+		VT_SHELL_TO(out->command, sizeof out->command, "virsh", "edit",
+			    vt_domain(live.uuid, unit->domain));
 		return true;
 	}
 	return false;

@@ -28,8 +28,10 @@ bool vm_only_copy_of(const struct def_vm *live, struct vt_disks where, pid_t qem
  */
 bool vm_only_copy_query(virConnectPtr conn, const struct vt_unitconf *unit,
 			struct vm_only_copy *out);
-/* Returns true if the running guest writes to an overlay, and its next start would be on an image
- * below that. */
+/*
+ * Returns true if the running guest writes to an overlay, and its next start would be on an image
+ * below that. This cannot happen to a mirrored unit, which has an inventory.
+ */
 bool vm_overlay_is_given_up(virConnectPtr conn, const struct vt_unitconf *unit,
 			    struct vm_only_copy *out);
 

@@ -9,12 +9,10 @@
 #include "base/os/mount.h"
 #include "base/report/moving.h"
 #include "base/text/shell.h"
-#include "vm/files/file.h"
-#include "vm/definition/portable.h"
 #include "vm/running/qemu_proc.h"
-#include "vm/disks/saved.h"
 #include "protocol/ipc/ask_worker.h"
 #include "vm/trial/start.h"
+#include "vm/inventory/next_start.h"
 
 #define WORKER_MS 500
 
@@ -61,26 +59,20 @@ enum trial_place trial_place_of(const struct vt_unitconf *unit)
 bool trial_run_for_unit(const struct vt_unitconf *unit, const char *definition, bool asked,
 			struct trial_result *out)
 {
-	struct vt_fail doubt, fail = {.code = 0};
+	struct vt_fail fail = {.code = 0};
 	struct trial_basis basis = trial_basis_of(trial_host_basis(), definition);
 	enum trial_place place = trial_place_of(unit);
 	if (place == TRIAL_NOWHERE)
 		return false;
-	char *text = vm_read_file(definition, &doubt, &fail);
-	/* Readiness names a file that cannot be read, or that others could have written. */
-	if (!text || doubt.code != 0) {
-		free(text);
-		return false;
-	}
-	struct vm_saved saved;
+	RECORDS_AUTO struct records *records = records_in_store(unit, definition, NULL);
+	g_autofree char *xml = NULL;
+	if (records_check_definition(records, &fail) == 0)
+		xml = records_choose(records, records->xml, RECORDS_TAKEOVER_AHEAD, &fail);
+	if (!xml)
+		return false; /* readiness names the cause */
 	struct trial_record before, record;
 	trial_load(&before, unit->name);
-	vm_saved_parse(text, &saved);
-	char *portable = NULL;
-	if (saved.intact)
-		portable = vm_portable(text); /* as the agent would start it */
-	trial_start(unit, portable ? portable : text, out);
-	free(portable);
+	trial_start(unit, xml, out);
 	bool has_changed =
 	    trial_place_of(unit) != place || trial_file_basis(definition) != basis.definition;
 	if (out->outcome == TRIAL_FAILED && has_changed)
@@ -91,10 +83,8 @@ bool trial_run_for_unit(const struct vt_unitconf *unit, const char *definition, 
 	 * A trial that a person has asked for counts as passed. So does that of a VM that is off,
 	 * because its definition changes when it starts.
 	 */
-	if (out->outcome == TRIAL_PARTLY && (asked || (saved.off && !before.failure)))
+	if (out->outcome == TRIAL_PARTLY && (asked || (records->comment.off && !before.failure)))
 		counted.outcome = TRIAL_PASSED;
-	vm_saved_free(&saved);
-	free(text);
 	trial_load(&record, unit->name);
 	if (record.due_ms == before.due_ms) { /* else the VM itself has left a newer record */
 		trial_conclude(&record, &counted, basis, trial_now_ms());

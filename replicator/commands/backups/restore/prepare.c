@@ -20,9 +20,10 @@
 #include "vm/disks/spare.h"
 #include "vm/files/tpm.h"
 #include "commands/backups/restore/rewrite.h"
-#include "vm/snapshot/files.h"
 #include "vm/unit/dirs.h"
 #include "vm/definition/tuning.h"
+#include "vm/files/snapshot_names.h"
+#include "vm/inventory/next_start.h"
 
 #define QCOW2_NAME_LEN_AT 16
 
@@ -30,7 +31,8 @@ struct preparing {
 	struct restore_files *files;
 	struct vt_fail *fail;
 	struct restore_change change;
-	struct vm_saved saved;
+	struct vm_saved saved;	 /* the comment of the definition */
+	struct records *records; /* of the backup, and then of the restored VM */
 	char uuid[40];
 	char expected[128]; /* the name that the VM is to have in place */
 	char *xml;
@@ -356,12 +358,17 @@ static int check_place(const struct preparing *p, const struct vt_layer *l)
  */
 static int check_files(struct preparing *p)
 {
-	struct vt_walk walk = vt_layers_of(&p->def, seen_as(p, p->files->directory));
+	struct vt_fail ignored;
+	g_autofree char *chosen =
+	    records_choose(p->records, p->xml, RECORDS_TAKEOVER_AHEAD, &ignored);
+	g_autofree char *xml = records_as_files(p->records, chosen ? chosen : p->xml);
+	DEF_AUTO struct def_vm def = def_read(xml);
+	struct vt_walk walk = vt_layers_of(&def, seen_as(p, p->files->directory));
 	for (const struct vt_layer *l; (l = vt_layers_next(&walk));)
 		if (l->disk->lasting && check_place(p, l) < 0)
 			return p->fail->code;
 	for (const struct vm_missing_file *l =
-		 vm_find_missing_files(&p->def, walk.where, &p->saved);
+		 vm_find_missing_files(&def, walk.where, &p->records->inventory->states);
 	     l; l = l->next) {
 		const char *text =
 		    VT_WORD("%s needs %s, which %s", l->of, l->name,
@@ -374,38 +381,34 @@ static int check_files(struct preparing *p)
 	return 0;
 }
 
-/*
- * Adapts the saved record to the new directory. It keeps what the agent needs to choose the images
- * as it would have in a takeover at the moment of the backup.
- */
-static int move_record(struct preparing *p)
+static struct records *read_records(const struct preparing *p, const char *directory)
 {
-	struct vm_saved *s = &p->saved;
-	char host[VT_HOST_NAME_MAX + 1];
-	const struct vm_disk *outside = vm_saved_outside(s);
-	vm_saved_host(host);
-	if (outside && strcmp(host, s->host) != 0)
+	const struct restore_files *f = p->files;
+	return records_read(seen_as(p, directory), f->at, VT_WORD("%s/%s.xml", f->at, f->domain));
+}
+
+/*
+ * Adapts the inventory to the new directory. It keeps what the agent needs to choose the images as
+ * it would have in a takeover at the moment of the backup.
+ */
+static int move_records(struct preparing *p)
+{
+	RECORDS_AUTO struct records *old = read_records(p, p->change.from);
+	const struct inventory_disk *outside = inventory_outside(old->inventory);
+	if (outside && !records_ran_here(old))
 		return vt_fail(p->fail, -EXDEV,
 			       "the data of disk %s is not in the backup, but in %s on %s; restore "
 			       "it while the VM is on that host",
-			       outside->target, outside->outside, s->host);
-	for (struct vm_disk *d = s->disk; d < s->disk + s->disk_count; d++) {
-		const struct def_disk *disk = def_disk(&p->def, d->target);
-		/* A pool's volume would be the original's file. */
-		if (p->files->new_vm && disk && disk->image.pool[0] && d->image[0])
-			vm_disks_set_image(disk->image.node, d->image, d->format);
-		restore_move_path(&p->change, d->image);
-		d->outside[0] = '\0';
-	}
-	for (unsigned i = 0; i < s->unused_count; i++)
-		restore_move_path(&p->change, s->unused[i].path);
-	for (unsigned i = 0; i < s->states.count; i++)
-		restore_move_path(&p->change, s->states.path[i]);
-	snprintf(s->host, sizeof s->host, VM_SAVED_BY_NO_HOST);
-	s->former[0] = '\0';
-	s->off = true;
-	if (p->files->new_vm)
-		return take_xml(p, vm_disks_format_xml(p->def.doc));
+			       outside->target, outside->outside, old->inventory->host);
+	/* A pool's volume would be the original's file. */
+	if (p->files->new_vm && take_xml(p, records_as_files(old, p->xml)) < 0)
+		return p->fail->code;
+	p->records = read_records(p, p->change.to);
+	records_take_restored(p->records, old);
+	struct vm_states *states = &p->records->inventory->states;
+	*states = old->inventory->states;
+	for (unsigned i = 0; i < states->count; i++)
+		restore_move_path(&p->change, states->path[i]);
 	return 0;
 }
 
@@ -416,8 +419,7 @@ static int move_record(struct preparing *p)
 static int fit_new_vm(struct preparing *p)
 {
 	const struct restore_files *f = p->files;
-	struct vm_changes changes;
-	struct vm_refusal refusal;
+	struct vt_fail why = {0};
 	struct vm_states states;
 	vm_spare_list(&p->def, f->directory, &states);
 	for (unsigned i = 0; i < states.count; i++) {
@@ -429,11 +431,9 @@ static int fit_new_vm(struct preparing *p)
 		if (vm_spare_is_missing(path) && failed(p, vm_spare_restore(f->at, path), path) < 0)
 			return p->fail->code;
 	}
-	char *xml =
-	    vm_disks_choose_images(p->xml, f->directory, f->at, &p->saved, &changes, &refusal);
+	char *xml = records_choose(p->records, p->xml, RECORDS_START, &why);
 	if (!xml) {
-		note(VT_WORD("the disks are those of the definition, although %s",
-			     refusal.why.text));
+		note(VT_WORD("the disks are those of the definition, although %s", why.text));
 		return 0;
 	}
 	return take_xml(p, xml);
@@ -455,14 +455,12 @@ static int mark_history(const struct preparing *p, const char *kind)
 static int write_definition(struct preparing *p)
 {
 	struct restore_files *f = p->files;
-	char *text = vm_saved_format(p->xml, &p->saved);
-	unlink(VT_WORD("%s/%s.xml", f->at, f->domain));
+	unlink(p->records->definition);
 	if (p->change.name)
 		snprintf(f->domain, sizeof f->domain, "%s", p->change.name);
-	int rc = -ENOMEM;
-	if (text)
-		rc = vt_put_file(f->at, VT_WORD("%s.xml", f->domain), text, 0600);
-	free(text);
+	g_free(p->records->definition);
+	p->records->definition = g_strdup_printf("%s/%s.xml", f->at, f->domain);
+	int rc = records_write(p->records, p->xml, NULL);
 	return failed(p, rc, "the definition");
 }
 
@@ -506,7 +504,7 @@ static int prepare(struct preparing *p)
 	if (dir_kind(f->at) != DIR_FILLED)
 		return vt_fail(p->fail, -ENOENT, "the backup has no files");
 	if (drop_leftovers(p) < 0 || find_definition(p) < 0 || plan_change(p) < 0 ||
-	    sanitize_all(p) < 0 || move_record(p) < 0 ||
+	    sanitize_all(p) < 0 || move_records(p) < 0 ||
 	    take_xml(p, restore_rewrite(&p->change, p->xml)) < 0 ||
 	    take_xml(p, with_tuned_disks(p)) < 0 || (f->new_vm && fit_new_vm(p) < 0))
 		return p->fail->code;
@@ -522,6 +520,7 @@ int restore_prepare(struct restore_files *files, struct vt_fail *fail)
 	snprintf(p.expected, sizeof p.expected, "%s", files->domain);
 	int rc = prepare(&p);
 	vm_saved_free(&p.saved);
+	records_free(&p.records);
 	def_free(&p.def);
 	free(p.xml);
 	return rc;

@@ -143,11 +143,6 @@ int restore_swap(const struct restore_mark *mark, const char *directory, struct 
 		rc = move_aside(mark, directory, definition, fail);
 	if (rc < 0)
 		return rc;
-	/*
-	 * The definition gets the current time, because a definition that libvirt has received
-	 * since the file's time counts as a person's change.
-	 */
-	utimensat(AT_FDCWD, VT_WORD("%s/%s", incoming, definition), NULL, AT_SYMLINK_NOFOLLOW);
 	rc = move_all(incoming, directory, definition, false, fail);
 	if (rc < 0)
 		return rc;

@@ -16,6 +16,9 @@
 #ifndef VMTWIN_COMMANDS_BACKUPS_RESTORE_SWAP_H
 #define VMTWIN_COMMANDS_BACKUPS_RESTORE_SWAP_H
 
+#include <time.h>
+
+#include "base/conf/unitconf.h"
 #include "vm/disks/restoring.h"
 #include "vm/unit/dirs.h"
 

@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "commands/steps/adopt/adopt.h"
-#include "vm/disks/overlays.h"
+#include "vm/disks/layers.h"
 
 int adopt_files_add(struct adopt_files *all, const char *from, const char *to)
 {

@@ -10,7 +10,7 @@
 #include "commands/steps/adopt/adopt.h"
 #include "base/text/shell.h"
 #include "base/text/xml.h"
-#include "vm/disks/overlays.h"
+#include "vm/disks/layers.h"
 #include "vm/disks/volume.h"
 #include "vm/running/domain.h"
 

@@ -16,6 +16,7 @@
 #include "commands/steps/adopt/adopt.h"
 #include "vm/disks/disks.h"
 #include "vm/files/file.h"
+#include "vm/inventory/records.h"
 
 /* Writes a file atomically and durably. Only root can read it. */
 static int write_file(const char *path, const char *text, struct vt_fail *fail)
@@ -250,54 +251,32 @@ static int take_back(struct adopt *a, struct vt_fail *fail)
 /* ---- 5 to 7: after the unit's file ----------------------------------------------------------- */
 
 /*
- * Records the overlays that the VM had stopped using before it was adopted. They would otherwise
- * prevent its first start.
- */
-static int find_unused(const struct adopt *a, const char *xml, struct vm_saved *saved,
-		       struct vt_fail *fail)
-{
-	const struct vm_saved before = {.unused_count = 0};
-	struct vm_images *images = NULL;
-	struct vm_sources *used = calloc(2, sizeof *used);
-	if (!used)
-		return vt_fail(fail, -ENOMEM, "out of memory");
-	int rc = vm_images_find(a->job.conf.directory, a->job.data, &images, fail);
-	if (rc == 0) {
-		DEF_AUTO struct def_vm def = def_read(xml);
-		vm_disks_add_sources(&def, used);
-		vm_disks_record_unused(used, used + 1, images, &before, saved);
-	}
-	vm_images_free(images);
-	free(used);
-	return rc;
-}
-
-/*
- * Saves the definition as the agent would. So it does not appear changed at the first start, and a
- * later change in libvirt is recognised as newer.
+ * Saves the records as the agent would. So the definition does not appear changed at the first
+ * start, a later change in libvirt is recognised as newer, and overlays that the VM had stopped
+ * using do not prevent that start.
  */
 static int save_definition(struct adopt *a, struct vt_fail *fail)
 {
-	struct vm_saved saved = {.unused_count = 0};
-	char path[DIR_PATH_MAX + sizeof a->job.conf.domain + 8];
-	char *xml = virDomainGetXMLDesc(a->vm.dom, VIR_DOMAIN_XML_INACTIVE | VIR_DOMAIN_XML_SECURE);
-	snprintf(path, sizeof path, "%s/%s.xml", a->job.data, a->job.conf.domain);
-	vm_saved_host(saved.host);
+	char host[VT_HOST_NAME_MAX + 1];
+	g_autofree char *xml =
+	    virDomainGetXMLDesc(a->vm.dom, VIR_DOMAIN_XML_INACTIVE | VIR_DOMAIN_XML_SECURE);
 	if (!xml)
 		return vt_fail(fail, -EIO, "libvirt does not return the new definition");
-	char *text = NULL;
-	int rc = find_unused(a, xml, &saved, fail);
-	if (rc == 0) {
-		text = vm_saved_format(xml, &saved);
-		if (text)
-			rc = write_file(path, text, fail);
-		else
-			rc = vt_fail(fail, -ENOMEM, "out of memory");
-	}
-	vm_saved_free(&saved);
-	free(text);
-	free(xml);
-	return rc;
+	DEF_AUTO struct def_vm def = def_read(xml);
+	/* An inventory from an earlier unit has not followed the VM since. */
+	unlink(VT_WORD("%s/" RECORDS_INVENTORY, a->job.conf.directory));
+	unlink(VT_WORD("%s/" RECORDS_INVENTORY, a->job.data));
+	RECORDS_AUTO struct records *r = records_of_unit(&a->job.conf, a->job.data, a->vm.conn);
+	if (images_scan(r->images, fail) < 0)
+		return fail->code;
+	vm_saved_host(host);
+	r->inventory->host = inventory_text(r->inventory, host);
+	r->comment.intact = true; /* the file is adopt's own draft, which need not be kept */
+	records_follow_end(r, &def);
+	int rc = records_write(r, xml, xml);
+	if (rc < 0)
+		return vt_fail(fail, rc, "cannot write %s: %s", r->definition, strerror(-rc));
+	return 0;
 }
 
 static int remove_old_names(const struct adopt *a, struct vt_fail *fail)

@@ -11,7 +11,7 @@
 
 #include "base/os/space.h"
 #include "base/text/shell.h"
-#include "vm/disks/overlays.h"
+#include "vm/disks/layers.h"
 #include "vm/files/tpm.h"
 #include "vm/running/domain.h"
 

@@ -7,7 +7,6 @@
 #include <unistd.h>
 
 #include "base/os/domain_files.h"
-#include "base/os/read_file.h"
 #include "base/paths.h"
 #include "commands/steps/adopt/adopt.h"
 #include "base/text/shell.h"
@@ -18,10 +17,10 @@
 #include "base/os/clock.h"
 #include "cluster/errand/ask.h"
 #include "vm/disks/dirty.h"
-#include "vm/disks/disks.h"
 #include "vm/disks/restoring.h"
 #include "vm/files/file.h"
 #include "vm/disks/volume.h"
+#include "vm/inventory/edits.h"
 
 #define DRY_RUN 1
 #define REPAIR_MS (ERRAND_LIMIT_MS * 3 / 4) /* unprotect runs this command as an errand */
@@ -93,58 +92,53 @@ static int check_finished(const struct destroy_job *j, struct vt_fail *fail)
 		       unfinished, unit, unfinished, unit, unit);
 }
 
-/*
- * Returns true if libvirt's definition was changed, for example by virsh edit, since the unit's was
- * saved. The cluster uses the same rule when it starts the VM (ra/vm/definition/definition.c).
- */
-static bool is_changed(const struct destroy_job *j, const char *files, const struct adopted_vm *vm,
-		       const char *text)
+/* Returns the definition from which the cluster would start the VM, or NULL with fail. */
+static char *choose(const struct destroy_job *j, struct records *records, const char *libvirts,
+		    struct vt_fail *fail)
 {
-	char host[VT_HOST_NAME_MAX + 1];
-	struct vm_saved saved;
-	vm_saved_host(host);
-	vm_saved_parse(text, &saved);
-	bool older = vm_saved_is_older(&saved, text, host, vm->xml);
-	vm_saved_free(&saved);
-	return older && vm_disks_in_unit(vm->xml, vt_disks_with_volumes(vm->conn, j->conf.directory,
-									files)) > 0;
+	struct vt_fail why = {0};
+	const char *truth = records_truth(records, libvirts);
+	char *xml = records_choose(records, truth, RECORDS_START, &why);
+	if (xml)
+		return xml;
+	/* A plain libvirt deals with the other refusals itself. */
+	if (j->force || !records->unclear.target)
+		return g_strdup(truth);
+	vt_fail(fail, why.code,
+		"%s. To take the images that the definition names, add --force; nothing was "
+		"changed",
+		why.text);
+	return NULL;
 }
 
-/*
- * Gives libvirt the unit's saved definition. If there is none, or if it is older than libvirt's,
- * libvirt keeps its own.
- */
-static int define(const struct destroy_job *j, const char *files, const char *xml,
-		  struct release *r, struct vt_fail *fail)
+/* Gives libvirt the unit's definition. If there is none, libvirt keeps its own. */
+static int define(const struct destroy_job *j, struct adopted_vm *vm, struct release *r,
+		  struct vt_fail *fail)
 {
-	struct adopted_vm vm = {.conn = NULL};
-	int rc = adopt_vm_open(&vm, VT_LIBVIRT_URI, j->conf.domain, fail);
-	if (rc == -ENOENT && xml[0])
-		rc = 0;
-	r->changed = rc == 0 && vm.xml && is_changed(j, files, &vm, xml);
-	if (rc == 0 && !r->dry_run && xml[0] && !r->changed)
-		rc = adopt_vm_define(&vm, xml, fail);
-	adopt_vm_close(&vm);
-	return rc;
+	RECORDS_AUTO struct records *records = records_of_unit(&j->conf, j->files, vm->conn);
+	if (!records->text && records->why.code != -ENOENT)
+		return records_check_definition(records, fail);
+	if (!records->text || !records->text[0])
+		return vm->xml ? 0 : fail->code;
+	r->changed = records_edit_of(records, vm->xml) == RECORDS_EDITED;
+	g_autofree char *xml = choose(j, records, vm->xml, fail);
+	if (!xml)
+		return fail->code;
+	if (r->dry_run || (vm->xml && strcmp(xml, vm->xml) == 0))
+		return 0;
+	return adopt_vm_define(vm, xml, fail);
 }
 
 static int before(struct destroy_job *j, struct vt_fail *fail)
 {
 	struct release *r = j->ctx;
-	char path[DIR_PATH_MAX + sizeof j->conf.domain + 8], *xml = calloc(1, VM_FILE_MAX);
-	if (!xml)
-		return vt_fail(fail, -ENOMEM, "out of memory");
-	int rc = check_cluster(j, fail);
-	if (rc == 0)
-		rc = check_finished(j, fail);
-	snprintf(path, sizeof path, "%s/%s.xml", j->files, j->conf.domain);
-	if (rc == 0)
-		rc = vt_read_file(path, xml, VM_FILE_MAX, fail);
-	if (rc == -ENOENT)
-		rc = 0;
-	if (rc == 0)
-		rc = define(j, j->files, xml, r, fail);
-	free(xml);
+	struct adopted_vm vm = {.conn = NULL};
+	if (check_cluster(j, fail) < 0 || check_finished(j, fail) < 0)
+		return fail->code;
+	int rc = adopt_vm_open(&vm, VT_LIBVIRT_URI, j->conf.domain, fail);
+	if (rc == 0 || rc == -ENOENT)
+		rc = define(j, &vm, r, fail);
+	adopt_vm_close(&vm);
 	return rc == 0 && r->dry_run ? DRY_RUN : rc;
 }
 

@@ -24,6 +24,7 @@ struct heal {
 	uint64_t until_ns; /* the deadline for the current block; 0 if it has not failed */
 	struct path_op *asking; /* waits for the answer to `token` */
 	uint64_t token;
+	struct timespec written; /* the time of the file before its block is written back */
 };
 
 static void go_on_in(struct heal *h, uint64_t ns)
@@ -104,7 +105,10 @@ static void rewritten(struct path_op *op, int res)
 	    ftruncate(store_write_fd(op->inode), (off_t)(op->offset + have)) < 0)
 		res = -errno;
 	store_dirty(op->inode, STORE_DATA);
-	op->inode->timed = true;
+	/* The file has the data that it had, and its time says whether somebody has changed that.
+	 */
+	futimens(store_write_fd(op->inode),
+		 (const struct timespec[]){{.tv_nsec = UTIME_OMIT}, h->written});
 	if (res >= 0) {
 		h->from = h->to ? h->from : op->offset;
 		h->to = op->offset + have;
@@ -124,9 +128,12 @@ static void rewrite(struct path_op *op)
 	op->start = rewrite;
 	op->frame = FRAME_COPY; /* for the activity log: a power cut may tear it */
 	if (!peer_has(op) || store_stat(op->inode, &st) < 0 ||
-	    MIN(st.st_size - (off_t)op->offset, (off_t)PATH_BLOCK) != op->peer_res)
+	    MIN(st.st_size - (off_t)op->offset, (off_t)PATH_BLOCK) != op->peer_res) {
 		try_later(op);
-	else if (changes_apply(op))
+		return;
+	}
+	op->path->heal->written = st.st_mtim;
+	if (changes_apply(op))
 		local_rewrite(op, rewritten);
 }
 

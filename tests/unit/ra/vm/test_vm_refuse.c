@@ -7,34 +7,29 @@
 #include "ra/vm/start/refuse.h"
 #include "tests/unit/unit.h"
 
-static enum ocf_code refused(int err, const char *disk, const char *overlay)
+static enum ocf_code refused(int err, const char *unclear_disk)
 {
-	struct ocf_run run = {.instance = "vm1"};
-	const struct vm vm = {.run = &run, .domain = "vm1", .config = "/d/vm1.xml"};
-	struct vm_refusal r = {.disk = ""};
-	snprintf(r.disk, sizeof r.disk, "%s", disk);
-	snprintf(r.overlay, sizeof r.overlay, "%s", overlay);
-	vt_fail(&r.why, -err, "can't read /d/a: %s", strerror(err));
-	return vm_refuse(&vm, &r);
+	struct ocf_run run = {.agent = &(struct ocf_agent){.name = "vm"}, .instance = "vm1", .action = "start"};
+	const struct vm vm = {.run = &run, .domain = "vm1", .unit = "", .config = "/d/vm1.xml"};
+	struct vt_fail why;
+	vt_fail(&why, -err, "can't read /d/a: %s", strerror(err));
+	return vm_refuse(&vm, &(struct records){.unclear.target = unclear_disk}, &why);
 }
 
 static void a_host_that_can_not_read_is_alone_with_it(void **state)
 {
-	static const int errors[] = {EIO, ENOTCONN, ENOMEM, EACCES, ESTALE, ETIMEDOUT, EMFILE};
+	static const int errors[] = {EIO, ENOTCONN, ENOMEM, EACCES, ESTALE, ETIMEDOUT, EMFILE, ENOENT};
 	(void)state;
 	for (size_t i = 0; i < sizeof errors / sizeof errors[0]; i++)
-		assert_int_equal(refused(errors[i], "vda", ""), OCF_ERR_GENERIC);
-	assert_int_equal(refused(ENOENT, "vda", ""), OCF_ERR_GENERIC);
-	assert_int_equal(refused(ENOMEM, "", ""), OCF_ERR_GENERIC);
+		assert_int_equal(refused(errors[i], NULL), OCF_ERR_GENERIC);
 }
 
 static void images_and_definition_are_those_of_both(void **state)
 {
 	(void)state;
-	assert_int_equal(refused(ENOTUNIQ, "vda", "/d/b"), OCF_ERR_CONFIGURED);
-	assert_int_equal(refused(ESTALE, "vda", "/d/b"), OCF_ERR_CONFIGURED);
-	assert_int_equal(refused(E2BIG, "vda", ""), OCF_ERR_CONFIGURED);
-	assert_int_equal(refused(ENOENT, "", ""), OCF_ERR_CONFIGURED);
+	assert_int_equal(refused(EUCLEAN, "vda"), OCF_ERR_CONFIGURED);
+	assert_int_equal(refused(E2BIG, NULL), OCF_ERR_CONFIGURED);
+	assert_int_equal(refused(EINVAL, NULL), OCF_ERR_CONFIGURED);
 }
 
 int main(void)

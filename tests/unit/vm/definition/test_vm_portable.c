@@ -71,9 +71,7 @@ static void both_forms_are_the_same_definition(void **state)
 		vm_saved_parse(texts[i], &found);
 		assert_true(found.intact);
 		assert_true(vm_saved_had_sum(NEWER, found.sum));
-		assert_false(vm_saved_is_older(&found, texts[i], "host1", NEWER));
 		assert_false(vm_saved_had_sum(edited, found.sum));
-		assert_true(vm_saved_is_older(&found, texts[i], "host1", edited));
 		vm_saved_free(&found);
 	}
 	free(now);

@@ -10,7 +10,7 @@
 	"<target dev='vda'/></disk></devices>"
 #define GONE "disk vda: @/unit/gone;"
 
-static struct vm_saved saved;
+static struct vm_states had;
 
 static int make(void **state)
 {
@@ -27,7 +27,7 @@ static void lacks(const char *xml, const char *expected)
 	const struct vt_disks where = {.directory = VT_WORD("%s/unit", top),
 				       .at = VT_WORD("%s/point", top)};
 	DEF_AUTO struct def_vm def = def_read(VT_WORD("<domain>%s</domain>", expand(xml)));
-	for (const struct vm_missing_file *l = vm_find_missing_files(&def, where, &saved); l;
+	for (const struct vm_missing_file *l = vm_find_missing_files(&def, where, &had); l;
 	     l = l->next)
 		snprintf(all + strlen(all), sizeof all - strlen(all), "%s: %s;", l->of, l->name);
 	assert_string_equal(all, expand(expected));
@@ -57,27 +57,15 @@ static void the_vm_starts_without_some(void **state)
 	lacks(DISK("device='cdrom'", "file='@/unit/top'", ""), GONE);
 }
 
-static void a_volume_is_found_by_the_record(void **state)
-{
-	struct vm_disk *used = vm_saved_add_disk(&saved, "vda");
-	(void)state;
-	vt_xml_copy(used->image, sizeof used->image, expand("@/unit/top"));
-	strcpy(used->format, "qcow2");
-	lacks(DISK("type='volume'", "pool='p' volume='top'", ""), GONE);
-	vt_xml_copy(used->image, sizeof used->image, expand("@/unit/gone"));
-	lacks(DISK("type='volume' device='cdrom'", "pool='p' volume='gone'", ""), GONE);
-	vm_saved_free(&saved);
-}
-
 static void other_files(void **state)
 {
 	(void)state;
 	lacks("<os><kernel>@/unit/gone</kernel><loader>@/out</loader></os>",
 	      "the VM: @/unit/gone;");
 	lacks("<os><nvram>@/unit/empty</nvram></os>", "");
-	vm_states_add(&saved.states, expand("@/unit/empty"));
-	vm_states_add(&saved.states, expand("@/unit/spared"));
-	vm_states_add(&saved.states, expand("@/unit/tpm/tpm2/tpm2-00.permall"));
+	vm_states_add(&had, expand("@/unit/empty"));
+	vm_states_add(&had, expand("@/unit/spared"));
+	vm_states_add(&had, expand("@/unit/tpm/tpm2/tpm2-00.permall"));
 	lacks("<os><nvram>@/unit/empty</nvram></os>", "the VM: @/unit/empty;");
 	lacks("<os><varstore path='@/unit/empty'/></os>", "the VM: @/unit/empty;");
 	lacks("<os><nvram>@/unit/spared</nvram></os>", "");
@@ -90,7 +78,6 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 	    cmocka_unit_test(each_layer_counts),
 	    cmocka_unit_test(the_vm_starts_without_some),
-	    cmocka_unit_test(a_volume_is_found_by_the_record),
 	    cmocka_unit_test(other_files),
 	};
 	return cmocka_run_group_tests(tests, make, scratch_remove);

@@ -14,7 +14,6 @@
 #include "base/os/clock.h"
 #include "base/text/shell.h"
 #include "vm/disks/media.h"
-#include "vm/disks/overlays.h"
 
 #define DRIVE(name, file, more)                                                                  \
 	"<disk type='file' device='cdrom'><source file='@/" file "'" more "/><target dev='" name \

@@ -6,7 +6,7 @@
 #include <stdlib.h>
 
 #include "base/text/xml.h"
-#include "vm/disks/disks.h"
+#include "vm/disks/saved.h"
 
 #define XML "<domain>\n  <name>vm1</name>\n</domain>\n"
 
@@ -134,143 +134,8 @@ static void test_many(void **state)
 	assert_true(found.intact);
 	for (int i = 0; i < 5000; i += 499) {
 		snprintf(path, sizeof path, "/a/vm1.s%d", i);
-		assert_non_null(vm_saved_find(&found, path));
+		assert_string_equal(found.unused[i].path, path);
 	}
-	free(text);
-}
-
-static void overlay(struct vm_images *all, const char *path, const char *base, time_t written)
-{
-	struct vm_overlay *o = vm_images_add(all);
-	snprintf(o->path, sizeof o->path, "%s", path);
-	snprintf(o->base, sizeof o->base, "%s", base);
-	o->written = (struct timespec){.tv_sec = written};
-	o->size = 7;
-}
-
-static struct vm_sources used, backup;
-static struct vm_images all;
-static struct vm_saved before;
-
-/* What the next look at the files finds, after the one that saved this. */
-static void look(void)
-{
-	vm_saved_free(&before);
-	before = saved;
-	saved = (struct vm_saved){.unused_count = 0};
-	vm_disks_record_unused(&used, &backup, &all, &before, &saved);
-}
-
-static int look_first(void **state)
-{
-	(void)state;
-	used.count = backup.count = all.count = 0;
-	vm_saved_free(&saved);
-	DEF_AUTO struct def_vm def =
-	    def_read("<domain><devices><disk><source file='/n/base'/><mirror type='file' "
-		     "job='copy'><source file='/n/copy'/></mirror></disk><disk "
-		     "device='cdrom'><source file='/n/cd'/></disk></devices></domain>");
-	vm_disks_add_sources(&def, &used);
-	overlay(&all, "/n/s2", "/n/s1", 3);
-	overlay(&all, "/n/s1", "/n/base", 2);
-	overlay(&all, "/n/copy", "/n/base", 2);
-	overlay(&all, "/n/a", "/n/base", 2);
-	look();
-	return 0;
-}
-
-static int forget(void **state)
-{
-	vm_saved_free(&before);
-	free(all.overlay);
-	all = (struct vm_images){.count = 0};
-	return teardown(state);
-}
-
-/* What the VM has done with: overlays of its images, until somebody writes to one of them. */
-static void test_unused(void **state)
-{
-	(void)state;
-	assert_int_equal(used.count, 2);
-	assert_string_equal(used.path[1], "/n/copy");
-	assert_int_equal(saved.unused_count, 2);
-	assert_string_equal(saved.unused[0].path, "/n/a");
-	assert_string_equal(saved.unused[1].path, "/n/s1");
-	assert_true(vm_saved_unused(&saved, &all.overlay[1]));
-	assert_false(vm_saved_unused(&saved, &all.overlay[0]));
-	all.overlay[1].written.tv_nsec++;
-	assert_false(vm_saved_unused(&saved, &all.overlay[1]));
-	all.overlay[3].size++;
-	assert_false(vm_saved_unused(&saved, &all.overlay[3]));
-}
-
-/* A test VM on a linked clone: seen to write twice while this VM didn't use it, it is another
- * one's. */
-static void test_written_by_others(void **state)
-{
-	(void)state;
-	all.overlay[3].size++;
-	look();
-	assert_int_equal(saved.unused[0].writer, VM_WRITER_UNKNOWN);
-	assert_true(vm_saved_unused(&saved, &all.overlay[3]));
-	look();
-	assert_int_equal(saved.unused[0].writer, VM_WRITER_UNKNOWN);
-	all.overlay[3].size++;
-	assert_false(vm_saved_unused(&saved, &all.overlay[3]));
-	look();
-	all.overlay[3].size++;
-	assert_true(vm_saved_unused(&saved, &all.overlay[3]));
-	look();
-	assert_int_equal(saved.unused[0].writer, VM_WRITER_OTHER);
-	assert_int_equal(saved.unused[1].writer, VM_WRITER_NONE);
-	/* until the VM uses it itself */
-	snprintf(used.path[0], sizeof used.path[0], "/n/a");
-	look();
-	assert_int_equal(saved.unused_count, 0);
-}
-
-/* The file of a backup job is written to all the time. */
-static void test_backup(void **state)
-{
-	(void)state;
-	vm_disks_add_backup_targets("<domainbackup mode='pull'><disks><disk name='vda' "
-				    "type='file'><scratch "
-				    "file='/n/a'/></disk><disk name='vdb' type='file'><scratch "
-				    "file='/n/new'/></disk><disk name='vdc' backup='no'/></disks>"
-				    "</domainbackup>",
-				    "/n", &backup);
-	vm_disks_add_backup_targets("<domainbackup mode='push'><disks><disk name='vda' "
-				    "type='file'><target "
-				    "file='/n/s1'/></disk><disk name='vdb' type='file'><target "
-				    "file='/elsewhere'/></disk></disks></domainbackup>",
-				    "/n", &backup);
-	vm_disks_add_backup_targets("", "/n", &backup);
-	assert_int_equal(backup.count, 3);
-	look();
-	assert_int_equal(saved.unused_count, 3); /* also the one that has no head yet */
-	backup.count = 0;			 /* the job has ended */
-	look();
-	assert_int_equal(saved.unused_count, 2);
-	for (int i = 0; i < 2; i++)
-		assert_int_equal(saved.unused[i].writer, VM_WRITER_OTHER);
-	all.overlay[1].size++;
-	assert_true(vm_saved_unused(&saved, &all.overlay[1]));
-}
-
-/* libvirt's definition is the newer one only where the file was saved from it. */
-static void test_older(void **state)
-{
-	(void)state;
-	char *text = print();
-	parse(text);
-	assert_false(vm_saved_is_older(&found, text, "xn--host-1", XML));
-	assert_true(vm_saved_is_older(&found, text, "xn--host-1", XML "\n"));
-	assert_true(vm_saved_is_older(&found, text, "xn--host-1",
-				      "<domain>\n  <name>vm2</name>\n</domain>\n"));
-	assert_false(vm_saved_is_older(&found, text, "host2", "<domain/>"));
-	*strchr(text, '1') = '2';
-	parse(text);
-	assert_false(vm_saved_is_older(&found, text, "xn--host-1", XML));
 	free(text);
 }
 
@@ -281,10 +146,6 @@ int main(void)
 	    cmocka_unit_test(test_edited),
 	    cmocka_unit_test(test_saved_twice),
 	    cmocka_unit_test(test_many),
-	    cmocka_unit_test_setup_teardown(test_unused, look_first, forget),
-	    cmocka_unit_test_setup_teardown(test_written_by_others, look_first, forget),
-	    cmocka_unit_test_setup_teardown(test_backup, look_first, forget),
-	    cmocka_unit_test(test_older),
 	};
 	return cmocka_run_group_tests(tests, NULL, teardown);
 }

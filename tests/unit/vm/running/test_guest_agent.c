@@ -33,6 +33,7 @@ static struct {
 	_Atomic int limit_s, waited_s; /* libvirt's limit now, and that of the last request */
 	_Atomic bool hangs, frozen, kills_caller;
 } * guest;
+static unsigned found_id; /* a request ends with the guest that it was sent to */
 
 /* ---- libvirt --------------------------------------------------------------------------------- */
 
@@ -52,6 +53,7 @@ virDomainPtr virDomainLookupByUUIDString(virConnectPtr conn, const char *uuid)
 {
 	(void)conn;
 	(void)uuid;
+	found_id = guest->id;
 	return DOM;
 }
 
@@ -141,7 +143,7 @@ int virDomainFSThaw(virDomainPtr dom, const char **points, unsigned count, unsig
 	(void)points;
 	(void)count;
 	(void)flags;
-	if (!answers())
+	if (!answers() || (found_id && found_id != guest->id))
 		return -1;
 	int thawed = guest->frozen;
 	guest->frozen = false;

@@ -4,18 +4,35 @@
 
 #include <time.h>
 
-#include "vm/disks/overlays.h"
+#include "base/text/shell.h"
+#include "vm/inventory/next_start.h"
 #include "vm/snapshot/files.h"
+#include "vm/snapshot/overlays.h"
 
 #define DAY_S 86400
 
 static struct vt_fail why;
 
-static void make_overlay(const char *image, const char *format, char overlay[VT_PATH_MAX])
+static struct records *read_records(void)
 {
+	return records_read((struct vt_disks){.directory = top, .at = top}, top,
+			    VT_WORD("%s/vm1.xml", top));
+}
+
+static void make_overlay(const char *image, const char *format)
+{
+	RECORDS_AUTO struct records *r = read_records();
 	struct vt_layer layer = {.target = "vda", .format = format};
 	snprintf(layer.path, sizeof layer.path, "%s/%s", top, image);
-	assert_int_equal(snapshot_make_overlay(top, &layer, overlay, &why), 0);
+	assert_int_equal(snapshot_make_overlays(r, snapshot_plan_overlay(r, &layer), 1, "<domain/>",
+						NULL, &why),
+			 0);
+}
+
+static struct vt_snapshot inspect(void)
+{
+	RECORDS_AUTO struct records *r = read_records();
+	return snapshot_inspect(r);
 }
 
 static int make(void **state)
@@ -27,49 +44,43 @@ static int make(void **state)
 
 static void an_overlay_has_the_size_and_format_of_its_base(void **state)
 {
-	char overlay[VT_PATH_MAX], base[VT_PATH_MAX];
 	(void)state;
 	assert_true(scratch_holds("cp sub/disk ./b:raw; truncate -s 5M ./b:raw"));
-	make_overlay("b:raw", "raw", overlay); /* the guest has written the head of an image */
-	assert_true(snapshot_is_overlay(overlay) && snapshot_base_of(overlay, base));
-	assert_string_equal(base, expand("@/b:raw"));
+	make_overlay("b:raw", "raw"); /* the guest has written the head of an image */
 	assert_true(scratch_holds(
 	    "qemu-img info --backing-chain vmtwin-snapshot-* >info;"
 	    "test $(grep -c 'size: 5 MiB (' info) = 2; grep -q 'file format: raw' info;"
-	    "test ! -e unused; qemu-img rebase -b '' vmtwin-snapshot-*"));
-	assert_false(snapshot_is_overlay(overlay)); /* as after virsh blockpull */
-	assert_true(scratch_holds("rm vmtwin-snapshot-*"));
+	    "test ! -e unused; rm vmtwin-snapshot-*"));
 }
 
 /* The host may fail before the VM uses it. */
 static void a_new_overlay_does_not_keep_the_vm_from_starting(void **state)
 {
-	char overlay[VT_PATH_MAX], next[VT_PATH_MAX], image[VT_PATH_MAX];
-	struct vm_images *all = NULL;
 	(void)state;
-	make_overlay("sub/disk", "qcow2", overlay);
+	make_overlay("sub/disk", "qcow2");
 	assert_true(scratch_holds("touch -d '1 minute' sub/disk"));
-	assert_int_equal(vm_images_find(top, top, &all, &why), 0);
-	snprintf(image, sizeof image, "%s/sub/disk", top);
-	assert_int_equal(vm_images_choose(all, image, next, &why), VM_IMAGE_NEWER);
-	assert_string_equal(next, overlay);
-	vm_images_free(all);
+	RECORDS_AUTO struct records *r = read_records();
+	const char *xml = expand("<domain><devices><disk><source file='@/sub/disk'/>"
+				 "<target dev='vda'/></disk></devices></domain>");
+	g_autofree char *chosen = records_choose(r, xml, RECORDS_START, &why);
+	assert_string_equal(chosen, xml);
+	assert_true(scratch_holds("rm vmtwin-snapshot-*"));
 }
 
 static void only_a_whole_one_has_a_time(void **state)
 {
 	char text[VT_SNAPSHOT_TEXT];
 	(void)state;
-	struct vt_snapshot seen = snapshot_inspect(top);
+	struct vt_snapshot seen = inspect();
 	assert_false(vt_snapshot_exists(&seen));
 	assert_true(scratch_holds("mkdir " SNAPSHOT_UNFINISHED_DIR
 				  "; echo 1000 >" SNAPSHOT_UNFINISHED_DIR "/time"));
-	seen = snapshot_inspect(top);
-	assert_true(seen.unfinished && seen.time == 0 && seen.bytes > 0);
+	seen = inspect();
+	assert_true(seen.unfinished && seen.time == 0);
 	assert_non_null(
 	    strstr(vt_snapshot_text(&seen, "vm1", 0, text), "`vmtwin snapshot vm1 --delete`"));
 	assert_true(scratch_holds("mv " SNAPSHOT_UNFINISHED_DIR " " SNAPSHOT_DIR));
-	seen = snapshot_inspect(top);
+	seen = inspect();
 	assert_true(!seen.unfinished && seen.time == 1000);
 	assert_false(vt_snapshot_is_old(&seen, 1000 + 3 * DAY_S - 1));
 	assert_non_null(
@@ -78,16 +89,15 @@ static void only_a_whole_one_has_a_time(void **state)
 
 static void states_go_back_with_their_spare_copies(void **state)
 {
-	char folder[VT_PATH_MAX];
 	(void)state;
 	DEF_AUTO struct def_vm def =
 	    def_read(expand("<domain><os><nvram>@/vars.fd</nvram></os><devices><tpm>"
 			    "<backend type='emulator' version='2.0'/></tpm></devices></domain>"));
-	snprintf(folder, sizeof folder, "%s/" SNAPSHOT_DIR, top);
-	assert_true(scratch_holds("mkdir -p " SNAPSHOT_DIR " tpm/tpm2; echo early >vars.fd"));
-	assert_true(snapshot_save_states(&def, top, folder, &why) < 0); /* the TPM's is missing */
+	assert_true(scratch_holds("mv " SNAPSHOT_DIR " " SNAPSHOT_UNFINISHED_DIR "; mkdir -p tpm/tpm2; echo early >vars.fd"));
+	assert_true(snapshot_save_states(&def, top, &why) < 0); /* the TPM's is missing */
 	assert_true(scratch_holds("echo early >tpm/tpm2/tpm2-00.permall"));
-	assert_int_equal(snapshot_save_states(&def, top, folder, &why), 0);
+	assert_int_equal(snapshot_save_states(&def, top, &why), 0);
+	assert_int_equal(snapshot_finish_folder(top, &why), 0);
 	assert_true(scratch_holds("mkdir spare; echo late | tee vars.fd spare/vars.fd "
 				  ">spare/tpm2-00.permall; rm -r tpm"));
 	assert_int_equal(snapshot_restore_states(&def, top, &why), 0);

@@ -1,0 +1,31 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * Takes the files of a VM that is off back to its snapshot. It gets new overlays on the snapshot's
+ * images, and the snapshot's NVRAM, TPM and definition. No step changes the snapshot, so a further
+ * run simply starts from the beginning.
+ *
+ * The functions that return int give 0, or a negative errno with the reason in fail.
+ */
+#ifndef VMTWIN_VM_SNAPSHOT_REVERT_H
+#define VMTWIN_VM_SNAPSHOT_REVERT_H
+
+#include "vm/snapshot/overlays.h"
+
+/* What a revert does. It lasts as long as the records that it was made from. */
+struct snapshot_revert {
+	const char *xml;		   /* the very definition that it writes */
+	struct snapshot_overlay *overlays; /* that it makes */
+	unsigned number;		   /* of the snapshot */
+	const char **given_up;		   /* the overlays that it deletes; ends with NULL */
+};
+
+/* Reads the snapshot's definition, and checks that its images still have the snapshot's data. */
+int snapshot_plan_revert(struct records *r, const struct vt_unitconf *unit,
+			 struct snapshot_revert *plan, struct vt_fail *fail);
+/*
+ * Carries the plan out, on locked records. Until it has succeeded, the unit must have the mark that
+ * keeps the VM from starting (vm/disks/restoring.h).
+ */
+int snapshot_revert(struct records *r, const struct snapshot_revert *plan, struct vt_fail *fail);
+
+#endif
