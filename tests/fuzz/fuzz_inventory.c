@@ -28,8 +28,10 @@ static void start(struct inventory *inventory)
 	g_ptr_array_add(images->overlays, images_add(images, UNIT "/top", want.path));
 	if (inventory_choose(inventory, images, (struct inventory_circumstances){.edited = true},
 			     &want, &doubt)) {
-		const struct inventory_sighting seen = {
-		    .host = "host1", .disks = inventory_new_disk(inventory, "vda"), .wants = &want};
+		const struct inventory_sighting seen = {.host = "host1",
+							.disks =
+							    inventory_new_disk(inventory, "vda"),
+							.wants = &want};
 		seen.disks->top = inventory_new_layer(inventory, want.image, want.image_format);
 		inventory_follow(inventory, images, &seen);
 		require(!inventory_may_delete(inventory, images, &want, want.image));
@@ -39,8 +41,9 @@ static void start(struct inventory *inventory)
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
-	g_autofree char *text = text_of(data, size);
+	char *text = text_of(data, size);
 	struct inventory *inventory = inventory_from_json(text, UNIT);
+	free(text);
 	if (inventory) {
 		require_stable(inventory);
 		start(inventory);

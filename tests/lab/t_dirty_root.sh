@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-# shellcheck shell=bash disable=SC2016,SC2154 # sourced by run after lib/test.sh
+# shellcheck shell=bash disable=SC2016,SC2034,SC2154 # sourced by run after lib/test.sh
 # Guest: sector
 # Afterwards: any state
 # The site's QEMU runs as root, which permissions do not hold back. A dirty image that the start could not repair is read-only for it too.

@@ -13,7 +13,7 @@ need "the VM is stopped" job "$host" stop vm1
 need "its memory is changed" virsh_on "$host" setmaxmem vm1 48M --config
 check "the other host's copy gets the change" wait_for 30 on "$to" grep -q '<memory .*>49152<' "$store/data/vm1.xml"
 check "the other host would start it" wait_for 75 eval '! job "$host" status vm1 | grep -E "ready|definition"'
-check "a view of the VM can be made" job "$host" view vm1 -- true
+check "a view of the VM can be made" job "$to" view vm1 -- true
 need "$host loses power" lab power-cut "$lab_name" "$host"
 need "the VM is started" wait_for 120 job "$to" start vm1
 need "the guest reads back" read_back $((reads + 1))

@@ -77,5 +77,8 @@ need "the snapshot is repaired" on "$(vm_host)" mv "$saved_definition.whole" "$s
 need "the snapshot is four days old" on "$(vm_host)" bash -c 'date -d "4 days ago" +%s >"$1/vmtwin-snapshot/time"' - "$vm_dir"
 check "check warns of it" says 0 'warning.*snapshot of domain vm1: OLD.*--delete' eval 'job host1 check; :'
 check "so does the list" says 0 'snapshot of vm1: OLD, made .*4 days ago' job host1 snapshot vm1 --list
-check "its images seem to have changed since, so a revert is refused" says 1 'written to since the snapshot' job host1 revert vm1 --yes
 check "$(verdict)" nothing_lost
+host=$(vm_host)
+need "the VM is off again" job host1 stop vm1
+need "a person writes into the snapshot's image" on "$host" qemu-io -f raw -c 'write -q 0 4k' "$vm_dir/data.raw"
+check "then a revert is refused" says 1 'data.raw has been written to since the snapshot' job host1 revert vm1 --yes

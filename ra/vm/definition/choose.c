@@ -114,7 +114,7 @@ char *vm_choose_definition(struct vm *vm, struct records *r, virDomainPtr known,
 			"after %s was saved",
 			vm->domain, vm->config);
 	char *xml = choose_images(vm, r, edit == RECORDS_EDITED ? libvirts : r->xml, code);
-	if (xml && edit == RECORDS_EDITED_ASIDE)
+	if (xml && libvirts && edit == RECORDS_EDITED_ASIDE)
 		keep_aside(vm, libvirts);
 	return xml;
 }

@@ -181,7 +181,7 @@ static int finish_commit(struct disks *d, struct merge *m, struct vt_fail *fail)
 static enum exit_code merge_disks(struct disks *d)
 {
 	struct vt_fail fail = {0};
-	struct merge m;
+	struct merge m = {.target = ""};
 	while (begin_next_disk(d, &m) == EX_DONE) {
 		if (!m.target[0])
 			return EX_DONE;

@@ -16,7 +16,7 @@ struct inventory_sighting {
 	const struct inventory_want *wants; /* of the definition */
 	const GPtrArray *backup_files;	    /* that a backup job writes to; may be NULL */
 	bool job_runs;			    /* a block job that may write to any lower layer */
-	bool live; /* QEMU itself reports this */
+	bool live;			    /* QEMU itself reports this */
 	/* The VM is off. The disks are then those that inventory_choose() has found. */
 	bool ended;
 };

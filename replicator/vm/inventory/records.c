@@ -287,7 +287,7 @@ void records_follow(struct records *r, struct records_report report)
 						.wants = records_wants(r, report.defined),
 						.backup_files = backup_files,
 						.job_runs = runs_block_job(report.live),
-.live = report.live->live};
+						.live = report.live->live};
 	inventory_follow(r->inventory, r->images, &seen);
 	vm_spare_record(report.defined, r->directory, &r->inventory->states);
 }

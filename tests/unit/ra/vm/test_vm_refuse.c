@@ -9,7 +9,9 @@
 
 static enum ocf_code refused(int err, const char *unclear_disk)
 {
-	struct ocf_run run = {.agent = &(struct ocf_agent){.name = "vm"}, .instance = "vm1", .action = "start"};
+	struct ocf_run run = {.agent = &(struct ocf_agent){.name = "vm"},
+			      .instance = "vm1",
+			      .action = "start"};
 	const struct vm vm = {.run = &run, .domain = "vm1", .unit = "", .config = "/d/vm1.xml"};
 	struct vt_fail why;
 	vt_fail(&why, -err, "can't read /d/a: %s", strerror(err));
@@ -18,7 +20,8 @@ static enum ocf_code refused(int err, const char *unclear_disk)
 
 static void a_host_that_can_not_read_is_alone_with_it(void **state)
 {
-	static const int errors[] = {EIO, ENOTCONN, ENOMEM, EACCES, ESTALE, ETIMEDOUT, EMFILE, ENOENT};
+	static const int errors[] = {EIO,    ENOTCONN,	ENOMEM, EACCES,
+				     ESTALE, ETIMEDOUT, EMFILE, ENOENT};
 	(void)state;
 	for (size_t i = 0; i < sizeof errors / sizeof errors[0]; i++)
 		assert_int_equal(refused(errors[i], NULL), OCF_ERR_GENERIC);

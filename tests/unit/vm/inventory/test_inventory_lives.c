@@ -65,7 +65,6 @@ static struct {
 	unsigned starts, refusals, deletions, reverts, reverts_by_hand, corrections;
 } total;
 
-#define EACH_DISK(i) for (unsigned i = 0; i < DISKS; i++)
 #define holds(condition)                                             \
 	do {                                                         \
 		if (!(condition))                                    \
@@ -215,7 +214,7 @@ static void follow(const struct view *v)
 					  .wants = wants_of(v),
 					  .live = w.runs && !w.starts,
 					  .ended = !w.runs};
-	EACH_DISK (i) {
+	for (unsigned i = 0; i < DISKS; i++) {
 		const struct entry *entry = &w.libvirts.disk[i];
 		const struct disk *has = &w.disk[i];
 		if (w.runs ? !has->target[0] : !entry->file)
@@ -250,7 +249,7 @@ static void delete_needless(void)
 		file->exists = false;
 		total.deletions++;
 	}
-	EACH_DISK (i)
+	for (unsigned i = 0; i < DISKS; i++)
 		holds(is_same(data_of(w.disk[i].top), w.disk[i].flushed));
 }
 
@@ -266,7 +265,7 @@ static bool choose(const struct view *v, struct inventory_circumstances how)
 		total.refusals++;
 		return false;
 	}
-	EACH_DISK (i) {
+	for (unsigned i = 0; i < DISKS; i++) {
 		struct entry *entry = &w.libvirts.disk[i];
 		if (!entry->file)
 			continue;
@@ -285,7 +284,7 @@ static void start(void)
 	VIEW_AUTO struct view v = open_view();
 	if (!choose(&v, (struct inventory_circumstances){0}))
 		return;
-	EACH_DISK (i)
+	for (unsigned i = 0; i < DISKS; i++)
 		if (w.libvirts.disk[i].file)
 			strcpy(w.disk[i].target, w.libvirts.disk[i].target);
 	w.runs = w.starts = true;
@@ -298,7 +297,7 @@ static void start(void)
 static void end_qemu(void)
 {
 	w.runs = false;
-	EACH_DISK (i) {
+	for (unsigned i = 0; i < DISKS; i++) {
 		w.disk[i].target[0] = '\0';
 		w.disk[i].job = NULL;
 	}
@@ -328,7 +327,7 @@ static bool is_cut(void)
 
 static void guest_writes(void)
 {
-	EACH_DISK (i) {
+	for (unsigned i = 0; i < DISKS; i++) {
 		struct disk *disk = &w.disk[i];
 		if (!disk->target[0] || draw(2))
 			continue;
@@ -580,7 +579,7 @@ static void step(void)
 static void live(unsigned life)
 {
 	w = (struct world){.life = life, .random = g_rand_new_with_seed(life)};
-	EACH_DISK (i) {
+	for (unsigned i = 0; i < DISKS; i++) {
 		w.disk[i].top = w.libvirts.disk[i].file = create(plan_file(NULL));
 		name_target(i);
 	}

@@ -10,8 +10,9 @@
 #include "vm/inventory/edits.h"
 
 #define ELSEWHERE "/dev/null" /* exists, and is not in the unit */
-#define DISK(target, source, more) \
-	"<disk><driver type='qcow2'/><source " source "/>" more "<target dev='" target "'/></disk>"
+#define DISK(target, source, more)                                                             \
+	"<disk><driver type='qcow2'/><source " source "/>" more "<target dev='" target "'/></" \
+	"disk>"
 #define VDA(file) DISK("vda", "file='" file "'", "")
 #define VDB(file) DISK("vdb", "file='" file "'", "")
 #define BELOW(file, more) \
@@ -57,7 +58,8 @@ static int end(void **state)
 
 static void writes(const char *image, unsigned day)
 {
-	run(VT_WORD("qemu-io -c 'write -q 0 512' '%s'; touch -d 2020-01-%u '%s'", image, day, image));
+	run(VT_WORD("qemu-io -c 'write -q 0 512' '%s'; touch -d 2020-01-%u '%s'", image, day,
+		    image));
 }
 
 /* Makes an overlay, which was last written to on that day. */
@@ -243,7 +245,8 @@ static void a_volume_is_the_file_that_its_disk_had(void **state)
 {
 	(void)state;
 	runs_on(VDA("@/disk"));
-	g_autofree char *xml = domain("", "<disk type='volume'><source pool='p' volume='disk'/><target dev='vda'/></disk>");
+	g_autofree char *xml = domain("", "<disk type='volume'><source pool='p' "
+					  "volume='disk'/><target dev='vda'/></disk>");
 	chosen = records_as_files(r, xml);
 	DEF_AUTO struct def_vm def = def_read(chosen);
 	assert_string_equal(def.disks->image.file, expand("@/disk"));
@@ -336,7 +339,8 @@ static void data_on_one_host_is_recorded(void **state)
 	is_outside(DISK("vda", "file='@/top'", BELOW("/srv/copy", "")), "/srv/copy", "@/disk");
 	is_outside(VDA("@/disk"), "", "");
 	is_outside(DISK("vda", "file='/srv/x'", "<shareable/>"), "", "");
-	is_outside(DISK("vda", "file='@/disk'", "<mirror><source file='/srv/x'/></mirror>"), "", "");
+	is_outside(DISK("vda", "file='@/disk'", "<mirror><source file='/srv/x'/></mirror>"), "",
+		   "");
 	is_outside(VDA("@/disk") VDB(ELSEWHERE), ELSEWHERE, "");
 	shuts_down();
 	read_again();

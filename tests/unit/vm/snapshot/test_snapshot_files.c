@@ -93,7 +93,8 @@ static void states_go_back_with_their_spare_copies(void **state)
 	DEF_AUTO struct def_vm def =
 	    def_read(expand("<domain><os><nvram>@/vars.fd</nvram></os><devices><tpm>"
 			    "<backend type='emulator' version='2.0'/></tpm></devices></domain>"));
-	assert_true(scratch_holds("mv " SNAPSHOT_DIR " " SNAPSHOT_UNFINISHED_DIR "; mkdir -p tpm/tpm2; echo early >vars.fd"));
+	assert_true(scratch_holds("mv " SNAPSHOT_DIR " " SNAPSHOT_UNFINISHED_DIR
+				  "; mkdir -p tpm/tpm2; echo early >vars.fd"));
 	assert_true(snapshot_save_states(&def, top, &why) < 0); /* the TPM's is missing */
 	assert_true(scratch_holds("echo early >tpm/tpm2/tpm2-00.permall"));
 	assert_int_equal(snapshot_save_states(&def, top, &why), 0);

@@ -108,7 +108,8 @@ static void a_copy_shares_nothing(void **state)
 static void a_snapshot_that_was_not_saved_yet(void **state)
 {
 	(void)state;
-	assert_int_equal(prepare("qemu-img create -q -f qcow2 -F qcow2 -b @/vm1/sub/top new; qemu-io -c 'write -q 0 512' new",
+	assert_int_equal(prepare("qemu-img create -q -f qcow2 -F qcow2 -b @/vm1/sub/top new; "
+				 "qemu-io -c 'write -q 0 512' new",
 				 "copy", "vm1"),
 			 0);
 	assert_true(holds("grep -q @/copy/new copy.xml"));
