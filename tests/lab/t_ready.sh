@@ -89,7 +89,8 @@ changed_while_off() {
 	check "a move is refused" says 1 "vm1 is disabled" judged "$host"
 	check "they stay green" shows "$second" "$host  *PRIM  *green"
 	need "it is changed" virsh_on "$host" desc vm1 --config changed
-	check "that is named" is_named "changed in libvirt on $host while it is off"
+	check "that is saved" wait_for 30 on "$second" grep -q '<description>changed<' "$store/data/vm1.xml"
+	check "they still stay green" throughout 3 shows "$host" "$second  *SECOND  *green"
 	need "it is started" pcs_on "$host" resource enable vm1
 	check "green again" becomes_green
 }
