@@ -25,7 +25,7 @@ restore() {
 	local disk
 	disk=$(disk_of "$host")
 	on "$host" bash -c 'virsh -q define /dev/stdin <<<"$1"' - "${plain//$first_disk/$disk}" || return
-	[ -z "$(disk_of "$host" vdp)" ] || restart
+	[ -z "$(disk_of "$host" vdp)" ] || restart "$host" # the other one may still be off
 }
 
 react() { # WHICH
