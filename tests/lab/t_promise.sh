@@ -25,7 +25,7 @@ restore() {
 	local disk
 	disk=$(disk_of "$host")
 	on "$host" bash -c 'virsh -q define /dev/stdin <<<"$1"' - "${plain//$first_disk/$disk}" || return
-	[ -z "$(disk_of "$host" vdp)" ] || restart "$host" # the other one may still be off
+	[ -z "$(disk_of "$host" vdp)" ] || restart
 }
 
 react() { # WHICH
@@ -67,6 +67,7 @@ round() { # WHICH
 	second=$(other "$host")
 	react "$1" && disturb "$1" || return
 	host=$second
+	check "$1: the other host is back" becomes_green || return
 	! declare -F "undo_$act" >/dev/null || check "$1: undone" "undo_$act" || return
 	check "$1: the definition is restored" restore || return
 	check "$1: green again" becomes_green

@@ -11,7 +11,6 @@
 #include "base/os/clock.h"
 #include "base/os/read_file.h"
 #include "base/os/stamp.h"
-#include "base/report/conditions.h"
 #include "base/text/shell.h"
 #include "base/text/text.h"
 #include "base/version.h"
@@ -93,13 +92,9 @@ static const char *own_obstacle(const struct ready_resource *r, const struct vm_
 	return live->obstacle;
 }
 
-static int check_running(const struct round *r, const struct vt_unitconf *u, struct vt_fail *fail)
+static int check_images(const struct round *r, const struct vt_unitconf *u, struct vt_fail *fail)
 {
-	struct vt_conditions conditions;
 	const char *data = VT_WORD("%s/data", u->store);
-	vt_conditions_load(&conditions, u->name);
-	if (conditions.detail[VT_FROZEN][0])
-		return vt_fail(fail, -EBUSY, "a freeze of its guest has not ended");
 	return vm_check_no_dirty_layer(u->name, u->domain,
 				       vt_disks_with_volumes(r->conn, u->directory, data), fail);
 }
@@ -200,7 +195,7 @@ static void judge(struct round *r, unsigned unit)
 			 VT_SHELL("vmtwin-config", "apply", "--live", r->site->unit[unit].name));
 	} else if (obstacle) {
 		snprintf(out->obstacle, sizeof out->obstacle, "%s", obstacle);
-	} else if (runs && check_running(r, &r->site->unit[unit], &fail) < 0) {
+	} else if (runs && check_images(r, &r->site->unit[unit], &fail) < 0) {
 		snprintf(out->obstacle, sizeof out->obstacle, "%.479s", fail.text);
 	} else if (runs && could_leave(r->site->unit[unit].name, &worker)) {
 		estimate(r, unit, &worker);

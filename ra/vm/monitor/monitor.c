@@ -13,7 +13,6 @@
 #include "base/os/spawn.h"
 #include "base/paths.h"
 #include "base/text/shell.h"
-#include "vm/running/guest_agent.h"
 #include "vm/running/quiesce.h"
 #include "vm/running/qemu_proc.h"
 #include "vm/unit/apparmor.h"
@@ -23,7 +22,6 @@
 #include "ra/vm/monitor/crash.h"
 #include "ra/vm/monitor/excuse.h"
 #include "ra/vm/monitor/guest_check.h"
-#include "ra/vm/monitor/lasting.h"
 #include "ra/vm/params.h"
 #include "ra/vm/move/role.h"
 #include "ra/vm/definition/settle.h"
@@ -34,7 +32,6 @@
 #define DISABLE_SHARE 80 /* ... at which it gives up disabling the resource */
 #define LEFT_S 120	 /* for Pacemaker to follow a VM that has moved away */
 #define WORKER_MS 1000
-#define FROZEN_MAX_S (VM_AGENT_FREEZE_S + VM_QUIESCE_S + VM_AGENT_THAW_S)
 
 /* Judges by QEMU's process alone, when libvirt does not run or has just ended. */
 static enum ocf_code monitor_process(const struct vm *vm, const struct vt_fail *why)
@@ -105,29 +102,15 @@ static void keep_taps(const struct vm *vm, virDomainPtr dom)
 		ocf_log(vm->run, "warning", "domain %s: %s", vm->domain, fail.text);
 }
 
-/* guest_check cannot tell a freeze that hangs from a guest that does, so a person must know. */
-static bool note_lasting_freeze(struct vm *vm)
-{
-	uint64_t frozen_s =
-	    vm_track_duration_ms(vm, "frozen", vm_quiesce_is_marked(vm->unit)) / 1000;
-	if (frozen_s < FROZEN_MAX_S)
-		return false;
-	vt_condition_set(&vm->conditions, VT_FROZEN, VT_WORD("more than %d s", FROZEN_MAX_S));
-	return true;
-}
-
 /*
- * Nothing is restarted for a lasting freeze, or for a disk that is not mirrored or has a dirty
- * image, but Pacemaker and `vmtwin status` show it.
+ * Nothing is restarted for a disk that is not mirrored or has a dirty image, but Pacemaker and
+ * `vmtwin status` show it.
  */
 static enum ocf_code monitor_running(struct vm *vm, virDomainPtr dom)
 {
 	vm_quiesce_clean_up(vm->unit, dom);
 	keep_taps(vm, dom);
 	follow(vm, dom);
-	if (note_lasting_freeze(vm))
-		return ocf_fail(OCF_DEGRADED, "the guest may be frozen; see: vmtwin status %s",
-				vm->unit);
 	if (vm->unmirrored[0])
 		return ocf_fail(OCF_DEGRADED,
 				"disk %s is not mirrored; the command that helps is in: vmtwin log "

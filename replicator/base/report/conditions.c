@@ -9,9 +9,9 @@
 
 #define SUFFIX ".conditions"
 
-const char *const vt_condition_names[] = {"no-space", "crashed",     "unsaved",	  "paused",
-					  "asleep",   "frozen",	     "unwatched", "unmirrored",
-					  "dirty",    "dirty-manual"};
+const char *const vt_condition_names[] = {"no-space",	"crashed", "unsaved",
+					  "paused",	"asleep",  "unwatched",
+					  "unmirrored", "dirty",   "dirty-manual"};
 
 void vt_condition_set(struct vt_conditions *c, enum vt_condition which, const char *detail)
 {

@@ -18,7 +18,6 @@ enum vt_condition {
 	VT_PAUSED,   /* how: "paused by a user" */
 	/* How it sleeps, worded as for VT_PAUSED. */
 	VT_ASLEEP,
-	VT_FROZEN,	     /* for how long a freeze has not ended */
 	VT_UNWATCHED,	     /* the URI at which libvirt does not answer */
 	VT_UNMIRRORED,	     /* the disk */
 	VT_DIRTY,	     /* the image, which a crash has left dirty */

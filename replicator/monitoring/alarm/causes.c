@@ -179,12 +179,11 @@ static const struct status_condition *condition_of(const struct status_vm *vm,
 static enum alarm_answer paused(struct alarm_case *c)
 {
 	const struct status_unit *u = c->unit;
-	bool is_degraded = u->vm.cause_unreported || condition_of(&u->vm, VT_FROZEN);
-	if (u->vm.state == VT_VM_PAUSED || is_degraded) {
+	if (u->vm.state == VT_VM_PAUSED || u->vm.cause_unreported) {
 		blame(c, u->vm.host, u->vm.command, ALARM_QUICK);
 		alarm_append_text(&c->event, "%s has been %s on %s since %s: %s.", u->name,
-				  is_degraded ? "degraded" : "paused", u->vm.host, c->since,
-				  u->vm.text);
+				  u->vm.cause_unreported ? "degraded" : "paused", u->vm.host,
+				  c->since, u->vm.text);
 		return ALARM_YES;
 	}
 	for (const struct status_host *h = u->host; h < u->host + 2; h++) {

@@ -46,14 +46,6 @@ static void describe(struct status_condition *c, enum vt_condition which, const 
 		VT_SHELL_TO(c->command, sizeof c->command, "virsh",
 			    which == VT_ASLEEP ? "dompmwakeup" : "resume", vt_domain(uuid, domain));
 		break;
-	case VT_FROZEN:
-		vt_message(
-		    c->text, sizeof c->text,
-		    "the guest may be frozen: its agent has not ended a freeze for %s. In the "
-		    "guest, end the freeze hook of qemu-guest-agent, or restart that service. "
-		    "If the guest does not answer, restart the VM",
-		    detail);
-		break;
 	case VT_UNWATCHED:
 		vt_message(c->text, sizeof c->text,
 			   "libvirt (%s) does not answer on %s, so only the VM's process is "

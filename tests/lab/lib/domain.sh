@@ -21,4 +21,4 @@ same_domain() { # XML HOST
 	now=$(definition "$2")
 	are_equal "$1" "$now"
 }
-restart() { on "${1:-host1}" timeout 120 crm_resource --restart --resource vm1; } # [HOST]
+restart() { on host1 timeout 120 crm_resource --restart --resource vm1; }
