@@ -56,7 +56,7 @@ snap_vm start
 snap_vm stop
 on_host one
 edit "$older" >/dev/null
-starts_from "virsh edit on the host where it did not run last" "$base"
+starts_from "virsh edit on the host where it did not run last" "$snapdir/disk.unsaved"
 
 # That host's definition is of before the snapshot: whoever changes it need not mean to give up the overlay.
 on_overlay fourth

@@ -216,8 +216,8 @@ All other keys
 
 On both hosts the VM is started from the definition _DOMAIN_.xml in the unit's directory. Change the VM as usual, with *virsh edit*,
 *attach-disk --persistent* or virt-manager, on the host that is PRIM or ALONE. vmtwin copies libvirt's persistent definition to this file
-within seconds, whether the VM runs or not. A change in libvirt on the other host is not used, unless the VM is off and that libvirt had the
-present definition. *vmtwin status* then shows it, and a start on that host keeps it as _DOMAIN_.xml.libvirt.
+within seconds, whether the VM runs or not. A change in libvirt on the other host is not used.
+*vmtwin status* then shows it, and a start on that host keeps it as _DOMAIN_.xml.libvirt.
 
 While the VM is off, you can also edit the file itself. The last lines of the
 file are a comment that vmtwin needs; do not change them. If vmtwin replaces a file that was written by hand, it keeps the old one as

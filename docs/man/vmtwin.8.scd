@@ -51,7 +51,7 @@ vmtwin - create and manage virtual machines that are mirrored between two hosts
 *vmtwin seed* _UNIT_ _DIRECTORY_ [--move]++
 *vmtwin lost* _HOST_ [--yes] [--dry-run]++
 *vmtwin force-primary* _UNIT_ [--yes]++
-*vmtwin force-start* _UNIT_ [--image _FILE_] [--yes]++
+*vmtwin force-start* _UNIT_ [--image _FILE_]... [--yes]++
 *vmtwin discard-fork* _UNIT_ [--yes] [--even-so]++
 *vmtwin discard-fork* _UNIT_ --list [--brief | --ranges]++
 *vmtwin discard-fork* _UNIT_ --export _BRANCH_/_PATH_ --output _FILE_++
@@ -680,7 +680,7 @@ examples.
 	If two images of a disk may be the right one, the command names them, and changes nothing.
 
 	*--image* _FILE_
-		Start the disk that has this image from it, as it is now, and from no image above it.
+		Start the disk that has this image from it, as it is now, and from no image above it. Give it once for each disk that is unclear.
 
 *discard-fork* _UNIT_
 	Resolves a fork, in which each host has written data that the other lacks. The command gives up this host's version of the data, its branch.

@@ -13,7 +13,6 @@
 #include "base/os/domain_files.h"
 #include "base/report/unit_log.h"
 #include "base/unit_paths.h"
-#include "vm/definition/portable.h"
 #include "vm/disks/restoring.h"
 #include "vm/inventory/edits.h"
 
@@ -50,14 +49,13 @@ static void seal_defined(virDomainPtr dom, const struct vt_unitconf *unit, struc
 
 /* ---- the records ----------------------------------------------------------------------------- */
 
-/* Returns true if libvirt has no edit, and another definition than the unit. */
+/* Returns true if libvirt has no edit, and the unit's definition was not saved from it. */
 static bool is_outdated(const struct records *r, const char *libvirts)
 {
 	DEF_AUTO struct def_vm ours = def_read(r->xml);
 	DEF_AUTO struct def_vm theirs = def_read(libvirts);
 	return r->comment.intact && !r->inventory->running && ours.valid &&
-	       strcmp(ours.uuid, theirs.uuid) == 0 &&
-	       !vm_portable_same(r->xml, strlen(r->xml), libvirts) &&
+	       strcmp(ours.uuid, theirs.uuid) == 0 && !records_were_saved_here(r) &&
 	       records_edit_of(r, libvirts) == RECORDS_UNEDITED;
 }
 

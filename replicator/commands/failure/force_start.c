@@ -25,7 +25,7 @@
 
 struct forcing {
 	const char *unit;
-	const char *image; /* that the operator has chosen, or NULL */
+	GPtrArray *images; /* that the operator has chosen */
 	struct vt_unitconf conf;
 	struct records *records; /* their inventory is as it is to be */
 	struct def_vm def;	 /* its XML is as it is to be */
@@ -102,15 +102,25 @@ static void give_up_missing(struct forcing *f)
 
 /* ---- which image ----------------------------------------------------------------------------- */
 
+/* Returns the command with the operator's choices so far, and one more. The caller frees it. */
+static char *command_with(const struct forcing *f, const char *image)
+{
+	GString *command = g_string_new(VT_SHELL("vmtwin", "force-start", f->unit));
+	for (unsigned i = 0; i <= f->images->len; i++) {
+		const char *file = i < f->images->len ? f->images->pdata[i] : image;
+		g_string_append_printf(command, " %s", VT_SHELL("--image", file));
+	}
+	return g_string_free(command, false);
+}
+
 static enum exit_code refuse_unclear(const struct forcing *f, const char *why)
 {
-	const struct inventory_doubt *unclear = &f->records->unclear;
+	g_autofree char *first = command_with(f, f->records->unclear.lower);
+	g_autofree char *second = command_with(f, f->records->unclear.upper);
 	return vt_error(EX_FAILED,
 			"%s: %s. To start on the first, run `%s`. To start on the second, run "
 			"`%s`" UNCHANGED,
-			f->unit, why,
-			VT_SHELL("vmtwin", "force-start", f->unit, "--image", unclear->lower),
-			VT_SHELL("vmtwin", "force-start", f->unit, "--image", unclear->upper));
+			f->unit, why, first, second);
 }
 
 /* Returns the disk of the definition whose image is this one, or is above or below it. */
@@ -140,15 +150,19 @@ static const char *format_of(const struct forcing *f, const struct inventory_wan
 	return format[0] ? format : "raw";
 }
 
-static enum exit_code take_image(struct forcing *f)
+/* Adds the target of the image's disk to `decided`. */
+static enum exit_code take_image(struct forcing *f, const char *image, GHashTable *decided)
 {
-	const struct vt_layer file = vt_layers_locate(f->records->where, f->image);
+	const struct vt_layer file = vt_layers_locate(f->records->where, image);
 	const struct inventory_want *want = want_of(f, file.path);
 	if (!want || file.place != VT_IN_UNIT)
 		return vt_error(EX_FAILED,
 				"%s: %s is no image of one of the VM's disks in %s; give its whole "
 				"path" UNCHANGED,
-				f->unit, f->image, f->conf.directory);
+				f->unit, image, f->conf.directory);
+	if (!g_hash_table_add(decided, (char *)want->target))
+		return vt_error(EX_FAILED, "%s: give only one image of disk %s" UNCHANGED, f->unit,
+				want->target);
 	if (strcmp(want->path, file.path) != 0)
 		records_enter_image(f->records, def_disk(&f->def, want->target), file.path,
 				    format_of(f, want, file.path));
@@ -160,26 +174,43 @@ static enum exit_code take_image(struct forcing *f)
 	return EX_DONE;
 }
 
-/* The disks that the operator has not decided on keep the images that they would start with. */
+static void read_back(struct forcing *f)
+{
+	g_autofree char *xml = vm_disks_format_xml(f->def.doc);
+	def_free(&f->def);
+	f->def = def_read(xml);
+}
+
+/* Returns the definition without the disks that the operator has decided on. */
+static char *undecided_xml(const struct forcing *f, GHashTable *decided)
+{
+	DEF_AUTO struct def_vm def = def_read(f->records->xml);
+	for (struct def_disk *disk = def.disks; disk; disk = disk->next)
+		if (g_hash_table_contains(decided, disk->target))
+			vt_xml_drop(g_steal_pointer(&disk->image.node));
+	return vm_disks_format_xml(def.doc);
+}
+
+/* The other disks keep the images that they would start with, and none may be left unclear. */
 static enum exit_code plan(struct forcing *f)
 {
 	struct vt_fail why = {0};
 	struct records *r = f->records;
-	g_autofree char *chosen = records_choose(r, r->xml, RECORDS_START, &why);
-	if (r->unclear.target && !f->image)
+	g_autoptr(GHashTable) decided = g_hash_table_new(g_str_hash, g_str_equal);
+	for (unsigned i = 0; i < f->images->len; i++)
+		if (take_image(f, f->images->pdata[i], decided) != EX_DONE)
+			return EX_FAILED;
+	g_autofree char *xml = undecided_xml(f, decided);
+	g_autofree char *chosen = records_choose(r, xml, RECORDS_START, &why);
+	if (r->unclear.target)
 		return refuse_unclear(f, why.text);
-	const struct inventory_want *wants = r->wants;
-	for (const struct inventory_want *want = wants; want && !inventory_outside(r->inventory);
+	for (const struct inventory_want *want = r->wants; want && !inventory_outside(r->inventory);
 	     want = want->next)
 		if (want->image && strcmp(want->image, want->path) != 0)
 			records_enter_image(r, def_disk(&f->def, want->target), want->image,
 					    want->image_format);
-	g_autofree char *xml = vm_disks_format_xml(f->def.doc);
-	def_free(&f->def);
-	f->def = def_read(xml);
+	read_back(f);
 	give_up_missing(f);
-	if (f->image)
-		return take_image(f);
 	return EX_DONE;
 }
 
@@ -202,8 +233,6 @@ static int write_files(const struct forcing *f, const char *kept)
 	if (rc < 0)
 		return rc;
 	DEF_AUTO struct def_vm def = def_read(xml);
-	if (f->image)
-		inventory_restamp(r->inventory, r->images);
 	records_follow_end(r, &def);
 	rc = records_write(r, xml, NULL);
 	return rc < 0 ? rc : 0;
@@ -314,9 +343,11 @@ static enum exit_code force(struct forcing *f, bool yes)
 enum exit_code force_start_command(const struct vt_call *call)
 {
 	bool yes = vt_given(call, "yes");
-	struct forcing f = {.unit = call->unit,
-			    .image = vt_value(call, "image", NULL),
-			    .losses = g_string_new("")};
+	g_autoptr(GPtrArray) images = g_ptr_array_new();
+	for (int i = 0; i < call->options; i++)
+		if (strcmp(call->option[i].name, "image") == 0)
+			g_ptr_array_add(images, (char *)call->option[i].value);
+	struct forcing f = {.unit = call->unit, .images = images, .losses = g_string_new("")};
 	enum exit_code code = force(&f, yes);
 	def_free(&f.def);
 	records_free(&f.records);
@@ -325,7 +356,7 @@ enum exit_code force_start_command(const struct vt_call *call)
 }
 
 const char force_start_help[] =
-    "Usage: vmtwin force-start UNIT [--image FILE] [--yes]\n\n"
+    "Usage: vmtwin force-start UNIT [--image FILE]... [--yes]\n\n"
     "The cluster does not start a VM if the other host alone has the newest data of a\n"
     "disk, if the state of its TPM or its NVRAM is lost, or if two images of a disk may be\n"
     "the right one. Run this on the host that is PRIM or ALONE. It lists what is missing or\n"

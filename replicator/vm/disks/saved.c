@@ -210,6 +210,8 @@ static void take_line(struct vm_saved *saved, const char *line, size_t len)
 		return;
 	if (strcmp(key, "off") == 0)
 		saved->off = true;
+	else if (strcmp(key, "generation") == 0)
+		saved->generation = (unsigned)strtoul(at, NULL, 10) & INT32_MAX;
 	else if (strcmp(key, "disk") == 0)
 		take_disk(saved, at);
 	else if (strcmp(key, "undefined") == 0 && next_word(&at, word, sizeof word))
@@ -271,6 +273,8 @@ static char *print(const char *xml, const struct vm_saved *saved)
 	fprintf(out, "%s" BEGIN, xml);
 	put_word(out, saved->host);
 	fprintf(out, " (%016" PRIx64 ").\n" ADVICE "\n", vm_saved_sum(xml));
+	if (saved->generation)
+		fprintf(out, "generation %u\n", saved->generation);
 	if (saved->off)
 		fputs("off\n", out);
 	if (saved->former[0]) {

@@ -57,6 +57,7 @@ struct vm_saved {
 	/* the host that saved it before that one, and the sum of what libvirt had there */
 	char former[VT_HOST_NAME_MAX + 1];
 	uint64_t former_sum;
+	unsigned generation;	 /* of the inventory that was saved with it; 0: none was */
 	bool off;		 /* the cluster had just stopped the VM */
 	struct vm_states states; /* the state files that the VM has had */
 	unsigned disk_count, unused_count, unused_room;

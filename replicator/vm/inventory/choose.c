@@ -245,13 +245,51 @@ static bool is_revert(const struct choosing *c, const struct inventory_disk *dis
 	    !image)
 		return false;
 	/* An overlay that the VM has left no longer fits its base. */
-	if (!layer && image->base && inventory_layer_in(disk, image->base))
+	if (!layer && image->base &&
+	    (inventory_layer_in(disk, image->base) ||
+	     images_is_below(c->images, disk->top->path, want->path)))
 		return false;
 	/* Only `vmtwin revert` goes back to vmtwin's snapshot, because it asks first. */
 	for (const struct inventory_layer *above = disk->top; above != layer; above = above->below)
 		if (above->made_for)
 			return false;
 	return true;
+}
+
+/* Returns the overlay directly on the disk's top by which the want is based on that, or NULL. */
+static const struct image *first_above(const struct choosing *c, const struct inventory_disk *disk,
+				       const struct inventory_want *want)
+{
+	if (!images_is_below(c->images, disk->top->path, want->path))
+		return NULL;
+	const struct image *image = images_get(c->images, want->path);
+	while (!same(image->base, disk->top->path))
+		image = images_get(c->images, image->base);
+	return image;
+}
+
+/* A revert can be taken back until the guest has written to the older image. */
+static bool still_fits(const struct choosing *c, const struct image *overlay)
+{
+	const struct inventory_former *former = inventory_former_at(c->inventory, overlay->path);
+	const struct image *base = images_get(c->images, overlay->base);
+	return former && base && images_same_stamp(former->base, base->stamp);
+}
+
+/* Returns true if the VM is known to have gone on without this overlay on its top image. */
+static bool is_left_behind(const struct choosing *c, const struct inventory_disk *disk,
+			   const struct inventory_want *want, const struct image *overlay)
+{
+	const struct inventory_former *former = inventory_former_at(c->inventory, overlay->path);
+	const struct inventory_other *other = inventory_other_at(c->inventory, overlay->path);
+	if (disk->redefined || (former && former->made_for))
+		return true;
+	if (overlay->empty && same(overlay->path, want->path))
+		return false; /* it fits any data */
+	if (other)	      /* a person may have made a new file of that name */
+		return other->writer == VM_WRITER_OTHER ||
+		       images_same_stamp(other->stamp, overlay->stamp);
+	return former != NULL;
 }
 
 static bool choose_image(const struct choosing *c, const struct inventory_disk *disk,
@@ -261,8 +299,12 @@ static bool choose_image(const struct choosing *c, const struct inventory_disk *
 	bool checks = !c->how.forecast && disk->attached && inventory_needs_scan(c->inventory);
 	/* A person who has moved the newest image away has given it up. */
 	bool is_gone = top->path[0] == '/' && !images_get(c->images, top->path);
-	bool is_newer = images_is_below(c->images, top->path, want->path) &&
-			!inventory_former_at(c->inventory, want->path);
+	const struct image *above = is_gone ? NULL : first_above(c, disk, want);
+	if (above && still_fits(c, above))
+		return check_bases(c, disk, want);
+	bool is_newer = above && !is_left_behind(c, disk, want, above);
+	if (is_newer && !above->empty && is_later(images_get(c->images, top->path), above))
+		return refuse(c, want, top->path, want->path, "but was written to after it");
 	if (!is_gone && !is_newer && !same(want->path, top->path) && is_revert(c, disk, want)) {
 		want->given_up = top->path;
 		return check_bases(c, disk, want);

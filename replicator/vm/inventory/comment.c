@@ -14,6 +14,7 @@
 
 void inventory_to_comment(const struct inventory *inventory, struct vm_saved *comment)
 {
+	comment->generation = inventory->generation;
 	comment->off = !inventory->running;
 	comment->states = inventory->states;
 	for (const struct inventory_disk *disk = inventory->disks; disk; disk = disk->next) {
@@ -37,6 +38,29 @@ void inventory_to_comment(const struct inventory *inventory, struct vm_saved *co
 		line->size = other->stamp.bytes;
 		line->writer = other->writer;
 	}
+}
+
+/* No QEMU can have run on images that are all as they were when the VM had ended. */
+static bool is_untouched(const struct inventory *inventory, struct images *images)
+{
+	for (const struct inventory_disk *disk = inventory->disks; disk; disk = disk->next)
+		for (const struct inventory_layer *layer = disk->top; layer; layer = layer->below)
+			if (layer->in_unit && (!images_get(images, layer->path) ||
+					       inventory_has_changed(layer, images)))
+				return false;
+	return !inventory->running;
+}
+
+enum inventory_order inventory_order_of(const struct inventory *inventory, struct images *images,
+					const struct vm_saved *comment)
+{
+	if (!comment->host[0] || comment->generation == inventory->generation)
+		return INVENTORY_IS_CURRENT;
+	if (comment->generation == 0 && is_untouched(inventory, images))
+		return INVENTORY_MAY_BE_NEWER;
+	if (comment->generation == 0 || comment->generation > inventory->generation)
+		return INVENTORY_IS_OLDER;
+	return INVENTORY_IS_NEWER;
 }
 
 /* ---- from the comment ------------------------------------------------------------------------ */
@@ -178,5 +202,6 @@ void inventory_derive(struct inventory *inventory, struct images *images,
 	if (comment->host[0])
 		follow_comment(inventory, images, comment);
 	take_snapshot(inventory, images);
+	inventory->generation = MAX(inventory->generation, comment->generation);
 	inventory->derived = true;
 }

@@ -11,6 +11,15 @@
 
 /* Fills in the disks, overlays and states of a comment. */
 void inventory_to_comment(const struct inventory *inventory, struct vm_saved *comment);
+
+enum inventory_order {
+	INVENTORY_IS_CURRENT,	/* they were saved together, or there is no comment */
+	INVENTORY_IS_OLDER,	/* the power failed between the two, or 0.5.0 has had the VM */
+	INVENTORY_IS_NEWER,	/* a person has put an old copy of the definition back */
+	INVENTORY_MAY_BE_NEWER, /* 0.5.0 has saved the comment, and no image has changed since */
+};
+enum inventory_order inventory_order_of(const struct inventory *inventory, struct images *images,
+					const struct vm_saved *comment);
 /*
  * Makes the inventory follow a comment that was not saved with it, if there is one, and adds the
  * overlays of a snapshot that it does not know. It is then marked as derived.

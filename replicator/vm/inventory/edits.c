@@ -84,14 +84,12 @@ enum records_edit records_edit_of(const struct records *r, const char *libvirts)
 		return RECORDS_UNEDITED; /* it is another VM of the same name */
 	uint64_t noted;
 	bool has_note = read_note(theirs.name, &noted);
-	bool was_current =
-	    comment->intact && was_here && left == comment->sum && !lacks_image(r, &theirs);
 	/* A note may be older than the last save from this host's libvirt. */
-	if (was_current && here)
+	if (here && comment->intact && !lacks_image(r, &theirs))
 		return RECORDS_EDITED;
 	if (has_note ? noted == records_libvirt_sum(theirs.name) : !was_here)
 		return RECORDS_UNEDITED;
-	return was_current && !r->inventory->running ? RECORDS_EDITED : RECORDS_EDITED_ASIDE;
+	return RECORDS_EDITED_ASIDE;
 }
 
 const char *records_truth(const struct records *r, const char *libvirts)

@@ -12,8 +12,8 @@
 enum records_edit {
 	RECORDS_UNEDITED,
 	RECORDS_EDITED, /* libvirt's definition takes the place of the unit's */
-	/* It is not used: it was outdated, the VM ran on the other host, or it names a missing
-	   image. */
+	/* It is not used: the unit's was not saved from this libvirt, or it names a missing image.
+	 */
 	RECORDS_EDITED_ASIDE,
 };
 

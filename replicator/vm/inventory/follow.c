@@ -132,11 +132,16 @@ static enum inventory_fate fate_of(const struct inventory_layer *layer,
 static void note_formers(const struct following *f, const struct inventory_disk *disk,
 			 const struct inventory_disk *old)
 {
-	for (const struct inventory_layer *layer = old->top; layer; layer = layer->below)
-		if (!inventory_layer_in(disk, layer->path))
-			inventory_add_former(f->inventory, layer->path, layer->made_for,
-					     fate_of(layer, old, disk))
-			    ->disk = disk->id;
+	for (const struct inventory_layer *layer = old->top; layer; layer = layer->below) {
+		if (inventory_layer_in(disk, layer->path))
+			continue;
+		struct inventory_former *former =
+		    inventory_add_former(f->inventory, layer->path, layer->made_for,
+					 fate_of(layer, old, disk));
+		former->disk = disk->id;
+		if (former->fate == INVENTORY_ABANDONED && layer->below)
+			former->base = layer->below->stamp;
+	}
 }
 
 /* ---- what is on one host only ---------------------------------------------------------------- */

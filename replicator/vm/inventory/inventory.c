@@ -58,6 +58,7 @@ struct inventory_former *inventory_add_former(struct inventory *inventory, const
 	}
 	former->made_for = made_for;
 	former->fate = fate;
+	former->base = (struct image_stamp){0};
 	return former;
 }
 

@@ -55,6 +55,7 @@ struct inventory_former {
 	const char *path;
 	unsigned disk, made_for;
 	enum inventory_fate fate;
+	struct image_stamp base; /* of its base when it was abandoned; else all zero */
 };
 
 /* An overlay on a layer, which the running VM did not use: a clone, or the file of a backup. */
@@ -72,7 +73,7 @@ struct inventory {
 	/* It is only derived from other files, and may lack disks and overlays. */
 	bool derived;
 	unsigned last_disk, last_snapshot; /* the highest numbers that were given */
-	uint64_t comment_sum;		   /* of the comment that was saved with it (comment.h) */
+	unsigned generation; /* grows with each change of the saved definition (comment.h) */
 	struct inventory_disk *disks;
 	struct inventory_former *formers;
 	struct inventory_other *others;

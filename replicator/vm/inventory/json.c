@@ -92,6 +92,7 @@ static void put_lists(const struct coding *c, struct json_object *to,
 		put_number(entry, "disk", f->disk);
 		put_number(entry, "made_for", f->made_for);
 		put_text(entry, "fate", fates[f->fate]);
+		put_stamp(entry, f->base);
 	}
 	list = vt_json_array(to, "others");
 	for (const struct inventory_other *o = inventory->others; o; o = o->next) {
@@ -114,7 +115,7 @@ char *inventory_to_json(const struct inventory *inventory, const char *directory
 	put_flag(document, "derived", inventory->derived);
 	put_number(document, "last_disk", inventory->last_disk);
 	put_number(document, "last_snapshot", inventory->last_snapshot);
-	vt_json_id(document, "comment_sum", inventory->comment_sum);
+	put_number(document, "generation", inventory->generation);
 	put_lists(&(struct coding){.directory = directory}, document, inventory);
 	int layout = JSON_C_TO_STRING_PRETTY | JSON_C_TO_STRING_NOSLASHESCAPE;
 	char *text = g_strconcat(json_object_to_json_string_ext(document, layout), "\n", NULL);
@@ -225,6 +226,7 @@ static void take_former(struct coding *c, const struct json_object *from)
 	former->disk = get_count(c, from, "disk");
 	former->made_for = get_count(c, from, "made_for");
 	former->fate = get_word(c, from, "fate", fates, G_N_ELEMENTS(fates));
+	former->base = get_stamp(from);
 	former->next = c->inventory->formers;
 	c->inventory->formers = former;
 }
@@ -258,7 +260,7 @@ struct inventory *inventory_from_json(const char *text, const char *directory)
 	inventory->derived = vt_json_get_bool(document, "derived");
 	inventory->last_disk = get_count(&c, document, "last_disk");
 	inventory->last_snapshot = get_count(&c, document, "last_snapshot");
-	inventory->comment_sum = vt_json_get_id(document, "comment_sum");
+	inventory->generation = get_count(&c, document, "generation");
 	each_backwards(&c, document, "disks", take_disk);
 	each_backwards(&c, document, "formers", take_former);
 	each_backwards(&c, document, "others", take_other);

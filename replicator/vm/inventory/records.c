@@ -39,12 +39,11 @@ static void take_definition(struct records *r, char *text)
 	}
 }
 
-static uint64_t sum_of_comment(const char *text)
+/* The file then counts as one that a person wrote. */
+static void forget_comment(struct records *r)
 {
-	struct vm_saved comment;
-	vm_saved_parse(text, &comment);
-	vm_saved_free(&comment);
-	return vm_saved_sum(text + comment.xml_len);
+	vm_saved_free(&r->comment);
+	r->comment = (struct vm_saved){.intact = false};
 }
 
 /* An inventory decides which files root gives to QEMU, so only root may have written it. */
@@ -57,11 +56,14 @@ static void read_inventory(struct records *r)
 		g_clear_pointer(&r->inventory_text, free);
 	if (r->inventory_text)
 		r->inventory = inventory_from_json(r->inventory_text, r->directory);
-	bool is_current = r->inventory && (!r->comment.host[0] ||
-					   r->inventory->comment_sum == sum_of_comment(r->text));
-	if (!r->inventory)
+	enum inventory_order order = INVENTORY_IS_OLDER;
+	if (r->inventory)
+		order = inventory_order_of(r->inventory, r->images, &r->comment);
+	else
 		r->inventory = inventory_new();
-	if (!is_current)
+	if (order == INVENTORY_IS_NEWER || order == INVENTORY_MAY_BE_NEWER)
+		forget_comment(r);
+	if (order == INVENTORY_IS_OLDER || order == INVENTORY_MAY_BE_NEWER)
 		inventory_derive(r->inventory, r->images, &r->comment);
 }
 
@@ -175,11 +177,21 @@ int records_check_definition(const struct records *r, struct vt_fail *fail)
 	return 0;
 }
 
-bool records_ran_here(const struct records *r)
+static bool is_this_host(const char *name)
 {
 	char host[VT_HOST_NAME_MAX + 1];
 	vm_saved_host(host);
-	return strcmp(r->inventory->host, host) == 0;
+	return strcmp(name, host) == 0;
+}
+
+bool records_ran_here(const struct records *r)
+{
+	return is_this_host(r->inventory->host);
+}
+
+bool records_were_saved_here(const struct records *r)
+{
+	return is_this_host(r->comment.host);
 }
 
 /* ---- what a definition names ----------------------------------------------------------------- */
@@ -373,17 +385,25 @@ static int write_definition(const struct records *r, const char *xml, const char
 	return rc < 0 ? rc : 1;
 }
 
-/*
- * After a power cut between the two files, the inventory finds a comment that was not saved with
- * it, and follows that.
- */
-int records_write(struct records *r, const char *xml, const char *libvirts)
+static char *format_definition(const struct records *r, const char *xml, const char *libvirts)
 {
 	struct vm_saved comment = {.intact = false};
 	set_origin(r, xml, libvirts, &comment);
 	inventory_to_comment(r->inventory, &comment);
-	g_autofree char *text = vm_saved_format(xml, &comment);
+	char *text = vm_saved_format(xml, &comment);
 	vm_saved_free(&comment);
+	return text;
+}
+
+/* After a power cut between the two files, the inventory follows the newer comment. */
+int records_write(struct records *r, const char *xml, const char *libvirts)
+{
+	g_autofree char *text = format_definition(r, xml, libvirts);
+	if (g_strcmp0(text, r->text) != 0 || r->inventory->generation == 0) {
+		r->inventory->generation = r->inventory->generation % INT32_MAX + 1;
+		g_free(text);
+		text = format_definition(r, xml, libvirts);
+	}
 	if (!text)
 		return -ENOMEM;
 	int written = write_definition(r, xml, text);
@@ -391,7 +411,6 @@ int records_write(struct records *r, const char *xml, const char *libvirts)
 		return written;
 	forget_definition(r);
 	take_definition(r, g_steal_pointer(&text));
-	r->inventory->comment_sum = sum_of_comment(r->text);
 	g_autofree char *json = inventory_to_json(r->inventory, r->directory);
 	int rc = 0;
 	if (r->inventory_file && !is_up_to_date(r->inventory_file, r->inventory_text, json))

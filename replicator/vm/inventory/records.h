@@ -67,6 +67,9 @@ int records_check_definition(const struct records *r, struct vt_fail *fail);
 /* Returns true if the VM ran on this host last. */
 bool records_ran_here(const struct records *r);
 
+/* Returns true if the definition was saved from this host's libvirt. */
+bool records_were_saved_here(const struct records *r);
+
 /* Returns the disks that a definition has the guest write to. They last as long as r. */
 struct inventory_want *records_wants(const struct records *r, const struct def_vm *def);
 

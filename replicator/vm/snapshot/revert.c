@@ -64,11 +64,27 @@ static int take_back(struct planning *p, const struct vt_layer *top,
 	return 0;
 }
 
+/* A disk that is left out may have been copied to another image since. */
+static const struct inventory_disk *disk_now(const struct planning *p, const struct vt_layer *top)
+{
+	const struct inventory *inventory = p->r->inventory;
+	const struct inventory_former *former = inventory_former_at(inventory, top->path);
+	const struct inventory_disk *disk = inventory_disk_with(inventory, top->path);
+	if (disk || snapshot_covers(top->disk))
+		return disk;
+	for (disk = inventory->disks; former && disk; disk = disk->next)
+		if (disk->id == former->disk)
+			return disk;
+	disk = inventory_disk_at(inventory, top->target);
+	return disk && is_left_out_now(p, disk) ? disk : NULL;
+}
+
 static int plan_disk(struct planning *p, const struct vt_layer *top)
 {
-	const struct inventory_disk *disk = inventory_disk_with(p->r->inventory, top->path);
+	const struct inventory_disk *disk = disk_now(p, top);
 	if (snapshot_covers(top->disk) && !(disk && is_left_out_now(p, disk)))
 		return take_back(p, top, disk);
+	vt_xml_set(top->disk->image.node, "snapshot", "no"); /* also for the next revert */
 	if (disk && strcmp(disk->top->path, top->path) != 0)
 		records_enter_image(p->r, top->disk, disk->top->path, disk->top->format);
 	return 0;

@@ -201,7 +201,7 @@ static void a_damaged_inventory_is_derived_again(void **state)
 	}
 }
 
-/* The previous release saves the definition, and leaves the inventory as it is. */
+/* The power fails between the two files. */
 static void an_outdated_inventory_follows_the_comment(void **state)
 {
 	(void)state;
@@ -212,6 +212,22 @@ static void an_outdated_inventory_follows_the_comment(void **state)
 	runs_on(VDA("@/disk"));
 	run("mv old " RECORDS_INVENTORY);
 	starts(VDA("@/top"), "@/disk");
+}
+
+static void an_old_copy_of_the_definition_takes_nothing_back(void **state)
+{
+	(void)state;
+	runs_on(VDA("@/disk"));
+	run("cp vm1.xml old; sed /^generation/d vm1.xml >older");
+	overlay("top", "disk", 2);
+	runs_on(VDA("@/top"));
+	shuts_down();
+	run("cp old vm1.xml");
+	starts(VDA("@/disk"), "@/top");
+	assert_false(r->inventory->formers);
+	run("cp older vm1.xml");
+	starts(VDA("@/disk"), "@/top");
+	assert_false(r->inventory->formers);
 }
 
 /* ---- the definition that is written ---------------------------------------------------------- */
@@ -265,6 +281,22 @@ static void only_an_edit_while_the_vm_is_off_is_a_revert(void **state)
 	assert_string_equal(r->wants->given_up, expand("@/top"));
 	run("echo '<domain/>' >vm1.xml"); /* a file of any age */
 	starts(VDA("@/disk"), "@/top");
+}
+
+static void a_revert_can_be_taken_back_until_the_guest_writes(void **state)
+{
+	(void)state;
+	overlay("top", "disk", 2);
+	runs_on(VDA("@/top"));
+	shuts_down();
+	runs_on(VDA("@/disk"));
+	starts(VDA("@/top"), "@/top");
+	writes("disk", 3);
+	starts(VDA("@/top"), "@/disk");
+	shuts_down();
+	run("rm top");
+	overlay("top", "disk", 4);
+	starts(VDA("@/top"), "@/top");
 }
 
 static void another_image_is_taken_only_after_a_shutdown(void **state)
@@ -377,6 +409,8 @@ int main(void)
 	    TEST(a_vm_needs_its_disks),
 	    TEST(a_damaged_inventory_is_derived_again),
 	    TEST(an_outdated_inventory_follows_the_comment),
+	    TEST(an_old_copy_of_the_definition_takes_nothing_back),
+	    TEST(a_revert_can_be_taken_back_until_the_guest_writes),
 	    TEST(a_source_keeps_what_belongs_to_it),
 	    TEST(the_files_may_be_read_elsewhere),
 	    TEST(a_volume_is_the_file_that_its_disk_had),
