@@ -57,6 +57,9 @@ snap_vm stop
 on_host one
 edit "$older" >/dev/null
 starts_from "virsh edit on the host where it did not run last" "$snapdir/disk.unsaved"
+snap_vm stop
+edit "$older" >/dev/null
+starts_from "the same edit, now that it has run there" "$base"
 
 # That host's definition is of before the snapshot: whoever changes it need not mean to give up the overlay.
 on_overlay fourth
