@@ -60,3 +60,4 @@ check "both are green" becomes_green
 check "the VM can be restarted" job "$host" restart vm1
 check "... by a shutdown" lacks "by force" job "$host" log vm1
 check "... which ends the freeze" wait_for 30 has_no_mark
+check "... and no request of it reaches the next boot" throughout 35 vm_runs_on "$host"

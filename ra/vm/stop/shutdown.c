@@ -9,6 +9,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "vm/running/quiesce.h"
+
 #define POLL_MS 200
 #define GIVE_UP_POLL_MS 1000 /* between checks of whether waiting still makes sense */
 #define WAKE_MS 10000	     /* for libvirt and QEMU to resume a guest */
@@ -81,7 +83,8 @@ static void ask(struct vm *vm, struct asking *a, virDomainPtr dom)
 	a->count++;
 	guard_doing(vm->note, "asking domain %s to shut down (request %ld)", vm->domain, a->count);
 	log_refusal(vm, a);
-	if (!a->first.under_way)
+	/* A request that waits in libvirt behind a hanging agent would end the VM's next boot. */
+	if (!a->first.under_way && !vm_quiesce_is_marked(vm->unit))
 		begin(&a->first, dom);
 	else if (!a->button.under_way)
 		begin(&a->button, dom);
