@@ -105,12 +105,14 @@ static void give_up_missing(struct forcing *f)
 /* Returns the command with the operator's choices so far, and one more. The caller frees it. */
 static char *command_with(const struct forcing *f, const char *image)
 {
-	GString *command = g_string_new(VT_SHELL("vmtwin", "force-start", f->unit));
+	char line[VT_SHELL_MAX];
+	const char *words[3 + 2 * (VT_GIVEN_MAX + 1) + 1] = {"vmtwin", "force-start", f->unit};
+	const char **word = words + 3;
 	for (unsigned i = 0; i <= f->images->len; i++) {
-		const char *file = i < f->images->len ? f->images->pdata[i] : image;
-		g_string_append_printf(command, " %s", VT_SHELL("--image", file));
+		*word++ = "--image";
+		*word++ = i < f->images->len ? f->images->pdata[i] : image;
 	}
-	return g_string_free(command, false);
+	return g_strdup(vt_shell(line, sizeof line, words));
 }
 
 static enum exit_code refuse_unclear(const struct forcing *f, const char *why)
