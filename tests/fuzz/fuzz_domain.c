@@ -20,7 +20,7 @@ static void check_values(struct def_vm def)
 		require(s->name[0] && s->of[0]);
 	const struct vt_disks where = {.directory = "/u", .at = "/nonexistent"};
 	for (const struct vm_missing_file *l =
-		 vm_find_missing_files(&def, where, &(struct vm_saved){.off = false});
+		 vm_find_missing_files(&def, where, &(struct vm_states){.count = 0});
 	     l; l = l->next)
 		require(l->error > 0 && l->of[0]);
 	def_free(&def);

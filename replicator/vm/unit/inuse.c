@@ -50,11 +50,12 @@ static bool of_tree(const struct tree *t, int dir, const char *name)
 	return bsearch(&inode, t->inode, t->count, sizeof inode, by_number) != NULL;
 }
 
-/* These programs end, or close the files, together with the VM. */
+/* These programs end, or close the files, together with the VM or a moment after it. */
 static bool serves_vm(const char *program)
 {
-	static const char *const names[] = {"swtpm",	 "virtiofsd", "virtlogd",     "libvirtd",
-					    "virtqemud", "vm",	      "vmtwin-follow"};
+	static const char *const names[] = {"swtpm",	     "virtiofsd",   "virtlogd",
+					    "libvirtd",	     "virtqemud",   "vm",
+					    "vmtwin-follow", "vmtwin-ready"};
 	for (size_t i = 0; i < sizeof names / sizeof names[0]; i++)
 		if (strcmp(program, names[i]) == 0)
 			return true;
