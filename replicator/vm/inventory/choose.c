@@ -276,7 +276,7 @@ static bool still_fits(const struct choosing *c, const struct image *overlay)
 	return former && base && images_same_stamp(former->base, base->stamp);
 }
 
-/* Returns true if the VM is known to have gone on without this overlay on its top image. */
+/* Returns true if the guest is known to have used the top image instead of this overlay. */
 static bool is_left_behind(const struct choosing *c, const struct inventory_disk *disk,
 			   const struct inventory_want *want, const struct image *overlay)
 {
