@@ -9,4 +9,7 @@ check "$scenario: no VM runs" domain_is_off
 need "$scenario: it starts" type_line host1 "pcs cluster start --all --wait"
 settled
 check "$scenario: the guest shut down in order, and was started once" orderly_move
+for host in host1 host2; do
+	check "$scenario: $host has found no edit of the definition" quiet_on "$host" test ! -e /var/lib/libvirt/images/vm1/vm1.xml.libvirt
+done
 check "$scenario: nobody was fenced" nobody_fenced

@@ -86,6 +86,12 @@ static int check(const struct arrival *a, const char *host, struct vt_fail *fail
 	return 0;
 }
 
+/* What a move makes of libvirt's definition is no person's edit, even if no save follows. */
+static void note_definition(const struct vm *vm)
+{
+	records_note_unedited(vm->domain, records_libvirt_sum(vm->domain));
+}
+
 /* If the move fails, libvirt deletes the TPM of a domain that it did not know before. */
 static int define(struct vm *vm, struct vt_fail *fail)
 {
@@ -102,7 +108,7 @@ static int define(struct vm *vm, struct vt_fail *fail)
 	free(xml);
 	if (!vm->dom)
 		return fail->code = -EIO;
-	records_note_unedited(vm->domain, records_libvirt_sum(vm->domain)); /* the move may fail */
+	note_definition(vm);
 	if (vm_tpm_bind(vm, vm->dom) != OCF_SUCCESS)
 		return vt_fail(fail, -EIO, "%s", ocf_reason());
 	return 0;
@@ -215,6 +221,7 @@ static bool conclude(struct vm *vm)
 		vm_end_stranded(vm);
 	vm_role_query(vm, &seen);
 	if (vm_role_reply_has(&seen, "role", "primary") && qemu_proc_find(vm->domain) > 0) {
+		note_definition(vm);
 		trial_note_success(vm->unit);
 		vm_unit_log(vm,
 			    "the VM is running here after a live move; it waited %ld ms for the "
