@@ -50,6 +50,13 @@
 #define VT_DRILL_DIR "/var/lib/libvirt/images/.vmtwin-drills"
 /* The extended attribute of an image that QEMU must not write to (vm/files/seal.h). */
 #define VT_SEAL_ATTRIBUTE "user.vmtwin.mode"
+/*
+ * Once a file has this extended attribute, the mount keeps its value: whether QEMU has closed the
+ * file, or still had it open for writing (S18).
+ */
+#define VT_WRITER_ATTRIBUTE "user.vmtwin.writer"
+#define VT_WRITER_OPEN "open"
+#define VT_WRITER_CLOSED "closed"
 #define VT_CPG_GROUP "vmtwin"
 
 #endif

@@ -67,3 +67,16 @@ role_follows_the_write() {
 	[ "$(tail -c 7 "$(store a)/data/disk")" = "from b" ] || fail "the disk has other writes"
 }
 test_role_follows_the_write() { role_follows_the_write; workers_end; }
+
+writer_is() { [ "$(getfattr --absolute-names --only-values -n user.vmtwin.writer "$(store b)/data/disk")" = "$1" ]; }
+asks_for_writer() { setfattr -n user.vmtwin.writer -v open "$(mounted a)/disk"; }
+
+close_is_recorded() {
+	workers_up && cp "$BASH" "$WORK/qemu-system-test" && hold && asks_for_writer || return
+	reopens "$(mounted a)/disk" && echo other >>"$(mounted a)/disk" && sync "$(mounted a)/disk" || return
+	writer_is open || fail "QEMU still has the file" || return
+	release
+	wait_for 30 writer_is closed || fail "the other host does not learn of the close" || return
+	asks_for_writer && sync "$(mounted a)/disk" && writer_is closed || fail "a file that is closed counts as open"
+}
+test_close_is_recorded() { close_is_recorded; workers_end; }

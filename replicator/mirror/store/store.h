@@ -45,6 +45,7 @@ struct store_inode {
 	bool is_disk;	  /* its last write had O_DIRECT */
 	bool is_qcow2;	  /* by its first bytes, when they were last read or written */
 	uint32_t opens;	  /* open by the FUSE client */
+	uint32_t qemus;	  /* of those, by QEMU for writing */
 	uint32_t refs;	  /* held by operations, which may be using its data descriptors */
 	uint32_t kept;	  /* held by lists of files */
 	uint32_t syncing; /* flushes of it in flight */

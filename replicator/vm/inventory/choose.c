@@ -187,9 +187,20 @@ static bool climb(const struct choosing *c, struct inventory_want *want)
 /* ---- lower layers that have changed ---------------------------------------------------------- */
 
 /*
+ * A commit that is known to run writes to a lower layer too, and the top has all data until the
+ * switch. That closes the top, as QEMU's end does; only libvirt on the VM's host can tell which it
+ * was. vmtwin's own merge keeps the guest paused from the switch until the save.
+ */
+static bool is_written_by_job(const struct choosing *c, const struct inventory_disk *disk,
+			      const struct inventory_layer *layer, const struct image *top)
+{
+	bool libvirt_knows = c->how.ran_here && !disk->redefined;
+	return layer->opened && (!top->closed || libvirt_knows || disk->own_job);
+}
+
+/*
  * Looks for a commit whose switch to a lower layer was not saved any more: the guest has then
- * written to that layer after the top. Both times are from one host and one run of QEMU. A commit
- * that is known to run also writes there, and the top has all data until the switch.
+ * written to that layer after the top. Both times are from one host and one run of QEMU.
  */
 static bool follow_switch(const struct choosing *c, const struct inventory_disk *disk,
 			  struct inventory_want *want)
@@ -206,7 +217,8 @@ static bool follow_switch(const struct choosing *c, const struct inventory_disk 
 		    c->how.edited && !disk->redefined && same(want->path, layer->path);
 		if (is_entered || (is_job && !top))
 			take(want, layer->path, layer->format);
-		else if (top && !top->empty && !layer->opened && !layer->stamp.damaged)
+		else if (top && !top->empty && !layer->stamp.damaged &&
+			 !is_written_by_job(c, disk, layer, top))
 			return refuse(c, want, layer->path, top->path,
 				      "but was written to after it");
 	}

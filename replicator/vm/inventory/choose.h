@@ -14,6 +14,7 @@ struct inventory_circumstances {
 	 * put in its place may be of any age, and so is no decision to go back.
 	 */
 	bool edited;
+	bool ran_here;	/* the definition is that of the libvirt which had the VM last */
 	bool shut_down; /* the guest has just shut down because the cluster asked for that */
 	/*
 	 * The VM may still run, so the inventory is taken at its word. Otherwise it is checked for

@@ -75,7 +75,7 @@ static void inherit_layers(const struct following *f, struct inventory_disk *dis
 		    inventory_former_at(f->inventory, layer->path);
 		if (was) {
 			layer->made_for = was->made_for;
-			layer->opened = was->opened;
+			layer->opened = was->opened && f->seen->live;
 			if (has_same_data(f, old, was))
 				layer->keeps = was->keeps;
 		} else if (former) {
@@ -117,11 +117,12 @@ static void stamp_layers(const struct following *f, struct inventory_disk *disk,
 	}
 }
 
-static enum inventory_fate fate_of(const struct inventory_layer *layer,
+/* Only QEMU can report a whole merge: a person may have started the VM on a half-merged base. */
+static enum inventory_fate fate_of(const struct following *f, const struct inventory_layer *layer,
 				   const struct inventory_disk *old,
 				   const struct inventory_disk *disk)
 {
-	bool has_switched = same(disk->top->path, old->job);
+	bool has_switched = f->seen->live && same(disk->top->path, old->job);
 	if (has_switched && old->own_job && layer == old->top)
 		return INVENTORY_MERGED;
 	if (has_switched || inventory_layer_in(disk, old->top->path))
@@ -137,7 +138,7 @@ static void note_formers(const struct following *f, const struct inventory_disk 
 			continue;
 		struct inventory_former *former =
 		    inventory_add_former(f->inventory, layer->path, layer->made_for,
-					 fate_of(layer, old, disk));
+					 fate_of(f, layer, old, disk));
 		former->disk = disk->id;
 		if (former->fate == INVENTORY_ABANDONED && layer->below)
 			former->base = layer->below->stamp;

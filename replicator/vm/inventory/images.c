@@ -4,9 +4,11 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <fts.h>
+#include <sys/xattr.h>
 #include <unistd.h>
 
 #include "base/os/clock.h"
+#include "base/paths.h"
 #include "base/text/shell.h"
 #include "vm/disks/restoring.h"
 #include "vm/files/seal.h"
@@ -64,6 +66,22 @@ bool images_same_stamp(struct image_stamp a, struct image_stamp b)
 
 /* ---- one file -------------------------------------------------------------------------------- */
 
+static bool has_writer_state(const char *file, const char *state)
+{
+	char value[sizeof VT_WRITER_CLOSED] = "";
+	return lgetxattr(file, VT_WRITER_ATTRIBUTE, value, sizeof value - 1) > 0 &&
+	       strcmp(value, state) == 0;
+}
+
+/* If this fails, the overlay counts as open. */
+void images_watch(const struct images *images, const char *path)
+{
+	const struct vt_layer file = vt_layers_locate(*images->where, path);
+	if (file.place == VT_IN_UNIT && !has_writer_state(file.now, VT_WRITER_OPEN))
+		(void)lsetxattr(file.now, VT_WRITER_ATTRIBUTE, VT_WRITER_OPEN,
+				strlen(VT_WRITER_OPEN), 0);
+}
+
 /*
  * Adds the image that `file` has the bytes of. fd is that file, or negative if its head cannot be
  * read. Returns NULL if the file has gone.
@@ -87,6 +105,7 @@ static struct image *read_image(struct images *images, const char *path, const c
 	image->base = g_strdup(vt_layers_locate(*images->where, base).path);
 	image->base_format = g_strdup(names.backing_format);
 	image->empty = vt_image_is_empty(fd);
+	image->closed = has_writer_state(file, VT_WRITER_CLOSED);
 	return image;
 }
 

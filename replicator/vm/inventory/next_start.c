@@ -65,6 +65,7 @@ static int choose(struct records *r, enum records_occasion occasion, struct vt_f
 {
 	const struct inventory_circumstances how = {
 	    .edited = r->comment.host[0] != '\0',
+	    .ran_here = records_ran_here(r),
 	    .shut_down = occasion == RECORDS_SHUT_DOWN || occasion == RECORDS_RESTART_AHEAD,
 	    .forecast = occasion >= RECORDS_TAKEOVER_AHEAD,
 	};

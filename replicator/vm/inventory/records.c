@@ -395,9 +395,19 @@ static char *format_definition(const struct records *r, const char *xml, const c
 	return text;
 }
 
+/* The times of the files no longer tell whether QEMU switches to a layer that a job has opened. */
+static void watch_tops(const struct records *r)
+{
+	for (const struct inventory_disk *disk = r->inventory->disks; disk; disk = disk->next)
+		for (const struct inventory_layer *layer = disk->top; layer; layer = layer->below)
+			if (layer->opened)
+				images_watch(r->images, disk->top->path);
+}
+
 /* After a power cut between the two files, the inventory follows the newer comment. */
 int records_write(struct records *r, const char *xml, const char *libvirts)
 {
+	watch_tops(r);
 	g_autofree char *text = format_definition(r, xml, libvirts);
 	if (g_strcmp0(text, r->text) != 0 || r->inventory->generation == 0) {
 		r->inventory->generation = r->inventory->generation % INT32_MAX + 1;

@@ -167,6 +167,8 @@ void front_flush_first(struct path_op *op);
 /* names.c */
 /* Installs the handlers that change names and attributes in ops. */
 void front_name_ops(struct fuse_lowlevel_ops *ops);
+/* Makes VT_WRITER_ATTRIBUTE say whether QEMU has the file open for writing, and answers req. */
+void front_note_writer(fuse_req_t req, struct store_inode *inode);
 /* Creates and opens the regular file `name` in parent, and answers req when that is done. */
 void front_create_file(fuse_req_t req, fuse_ino_t parent, const char *name, mode_t mode);
 

@@ -9,6 +9,7 @@
 #include <string.h>
 #include <time.h>
 
+#include "base/paths.h"
 #include "mirror/path/fuse/internal.h"
 #include "mirror/path/stream/frames.h"
 
@@ -257,25 +258,40 @@ static bool xattr_answered(fuse_req_t req, const char *name)
 	return true;
 }
 
+static void set_xattr(fuse_req_t req, struct store_inode *inode, const char *name,
+		      const char *value, size_t size, int flags)
+{
+	struct path_op *op = meta_new(req, REPLY_ERR, METAOP_SETXATTR);
+	if (!op)
+		return;
+	op->inode = store_ref(inode);
+	op->meta.name = name;
+	op->meta.value = (const uint8_t *)value;
+	op->meta.value_len = (uint32_t)size;
+	op->meta.flags = (uint32_t)flags;
+	path_guest_submit(op);
+}
+
+void front_note_writer(fuse_req_t req, struct store_inode *inode)
+{
+	const char *value = inode->qemus > 0 ? VT_WRITER_OPEN : VT_WRITER_CLOSED;
+	set_xattr(req, inode, VT_WRITER_ATTRIBUTE, value, strlen(value), 0);
+}
+
 static void ll_setxattr(fuse_req_t req, fuse_ino_t ino, const char *name, const char *value,
 			size_t size, int flags)
 {
 	size_t len = strlen(name);
 	if (xattr_answered(req, name))
 		return;
-	if (size > METAOP_VALUE_MAX || len == 0 || len > METAOP_NAME_MAX) {
-		fuse_reply_err(req, size > METAOP_VALUE_MAX ? E2BIG : ERANGE);
-		return;
-	}
-	struct path_op *op = meta_new(req, REPLY_ERR, METAOP_SETXATTR);
-	if (!op)
-		return;
-	op->inode = store_ref(front_inode_of(req, ino));
-	op->meta.name = name;
-	op->meta.value = (const uint8_t *)value;
-	op->meta.value_len = (uint32_t)size;
-	op->meta.flags = (uint32_t)flags;
-	path_guest_submit(op);
+	if (size > METAOP_VALUE_MAX)
+		fuse_reply_err(req, E2BIG);
+	else if (len == 0 || len > METAOP_NAME_MAX)
+		fuse_reply_err(req, ERANGE);
+	else if (strcmp(name, VT_WRITER_ATTRIBUTE) == 0)
+		front_note_writer(req, front_inode_of(req, ino));
+	else
+		set_xattr(req, front_inode_of(req, ino), name, value, size, flags);
 }
 
 static void ll_removexattr(fuse_req_t req, fuse_ino_t ino, const char *name)

@@ -141,16 +141,22 @@ void front_opened(struct data_path *path, struct store_inode *inode,
 	if (out->fh != FH_UNCOUNTED)
 		front_reserve_forget(path->front, inode);
 	inode->opens++;
+	inode->qemus += out->fh % FH_KINDS == FH_QEMU;
 	path->front->writers += out->fh == FH_WRITER;
 	path->front->qemu_writers += out->fh == qemus_handle(path->front);
+}
+
+static bool has_attribute(struct store_inode *inode, const char *name)
+{
+	char file[STORE_PROC_PATH];
+	store_proc_path(inode, file);
+	return getxattr(file, name, NULL, 0) >= 0;
 }
 
 /* S17: the seal's permissions alone would not stop a QEMU that runs as root. */
 static bool is_sealed_for(fuse_req_t req, struct store_inode *inode)
 {
-	char file[STORE_PROC_PATH];
-	store_proc_path(inode, file);
-	return getxattr(file, VT_SEAL_ATTRIBUTE, NULL, 0) >= 0 && comes_from_qemu(req);
+	return has_attribute(inode, VT_SEAL_ATTRIBUTE) && comes_from_qemu(req);
 }
 
 static void open_file(fuse_req_t req, fuse_ino_t ino, bool writes)
@@ -176,6 +182,13 @@ static void open_file(fuse_req_t req, fuse_ino_t ino, bool writes)
 		front_opened(path, inode, &out);
 }
 
+/* In a live move the file is only handed over to another QEMU. */
+static bool must_note_close(const struct data_path *path, struct store_inode *inode, uint64_t fh)
+{
+	return fh == qemus_handle(path->front) && inode->qemus == 0 && !path->move.under_way &&
+	       has_attribute(inode, VT_WRITER_ATTRIBUTE);
+}
+
 static void ll_release(fuse_req_t req, fuse_ino_t ino, struct fuse_file_info *fi)
 {
 	struct data_path *path = front_path_of(req);
@@ -185,13 +198,19 @@ static void ll_release(fuse_req_t req, fuse_ino_t ino, struct fuse_file_info *fi
 	path->front->qemu_writers -= fi->fh == qemus_handle(path->front);
 	if (inode->opens > 0)
 		inode->opens--;
+	if (inode->qemus > 0)
+		inode->qemus -= fi->fh % FH_KINDS == FH_QEMU;
+	bool notes = must_note_close(path, inode, fi->fh);
 	if (inode->opens == 0) {
 		inode->reopens = false;
 		front_reserve_forget(path->front, inode);
 		stream_note_times(path, inode);
 		store_release_data(inode);
 	}
-	fuse_reply_err(req, 0);
+	if (notes)
+		front_note_writer(req, inode);
+	else
+		fuse_reply_err(req, 0);
 	notify_if_closed(path, had_writers);
 }
 

@@ -30,7 +30,8 @@ struct file {
 	struct data data;
 	int64_t written;
 	bool exists, vmtwins, merged, base_written;
-	struct data kept; /* what its base had when it was made */
+	bool watched, closed; /* by the mount */
+	struct data kept;     /* what its base had when it was made */
 };
 
 /* A disk in a definition. */
@@ -58,6 +59,7 @@ static struct world {
 	struct definition libvirts, units;
 	char *json;
 	bool runs, starts, refused;
+	bool taken_over; /* by the other host, which has not started the VM yet */
 	bool unrecorded; /* a person has changed a chain since the last save */
 } w;
 
@@ -165,18 +167,30 @@ static struct view open_view(void)
 		    images_add(v.images, file->path, file->base ? file->base->path : NULL);
 		image->stamp = (struct image_stamp){.bytes = 1, .written_ns = file->written};
 		image->empty = file->base && is_empty(file);
+		image->closed = file->closed;
 		if (file->base)
 			g_ptr_array_add(v.images->overlays, image);
 	}
 	return v;
 }
 
+static void watch_tops(const struct inventory *inventory)
+{
+	for (const struct inventory_disk *disk = inventory->disks; disk; disk = disk->next)
+		for (const struct inventory_layer *layer = disk->top; layer; layer = layer->below)
+			if (layer->opened) {
+				file_at(disk->top->path)->watched = true;
+				file_at(disk->top->path)->closed = false;
+			}
+}
+
 static void save(const struct view *v)
 {
+	watch_tops(v->inventory);
 	g_free(w.json);
 	w.json = inventory_to_json(v->inventory, UNIT);
 	w.units = w.libvirts;
-	w.unrecorded = false;
+	w.unrecorded = w.taken_over = false;
 }
 
 static struct inventory_want *wants_of(const struct view *v)
@@ -259,6 +273,7 @@ static bool choose(const struct view *v, struct inventory_circumstances how)
 	struct inventory_doubt doubt;
 	struct inventory_want *want = wants_of(v);
 	how.edited = true;
+	how.ran_here = !w.taken_over;
 	if (!inventory_choose(v->inventory, v->images, how, want, &doubt)) {
 		holds(w.unrecorded);
 		w.refused = true;
@@ -303,8 +318,15 @@ static void end_qemu(void)
 	}
 }
 
+static void close_tops(void)
+{
+	for (unsigned i = 0; i < DISKS; i++)
+		w.disk[i].top->closed = w.disk[i].top->watched;
+}
+
 static bool shut_down(void)
 {
+	close_tops();
 	end_qemu();
 	VIEW_AUTO struct view v = open_view();
 	if (!choose(&v, (struct inventory_circumstances){.shut_down = true}))
@@ -314,14 +336,17 @@ static bool shut_down(void)
 	return true;
 }
 
-/* Returns true if the power fails now. */
+/* Returns true if the power fails now, or QEMU is killed. */
 static bool is_cut(void)
 {
 	if (draw(CUT_ONE_IN) != 0)
 		return false;
 	end_qemu();
-	if (draw(2))
-		w.libvirts = w.units; /* the other host takes over */
+	w.taken_over = draw(2);
+	if (w.taken_over)
+		w.libvirts = w.units;
+	else if (draw(2))
+		close_tops();
 	return true;
 }
 
@@ -365,6 +390,7 @@ static void copy_blocks(const struct disk *disk, unsigned count)
 static void pivot(unsigned i)
 {
 	copy_blocks(&w.disk[i], BLOCKS);
+	w.disk[i].top->closed = w.disk[i].top->watched;
 	switch_to(i, w.disk[i].job);
 }
 
@@ -465,10 +491,7 @@ static void snapshot_by_hand(unsigned i)
 	is_noticed();
 }
 
-/*
- * No file shows whether a commit that is known to run has switched. So the guest's writes between
- * that switch and the agent's save are beyond the inventory (docs/internals/FAILURE-MODES.md).
- */
+/* A commit may end before the agent has seen it. A person who cancels one takes longer. */
 static void commit_by_hand(unsigned i)
 {
 	struct disk *disk = &w.disk[i];
@@ -484,9 +507,14 @@ static void commit_by_hand(unsigned i)
 		monitor();
 	if (!goes_on())
 		return;
+	if (is_slow && draw(3) == 0) {
+		disk->job = NULL;
+		is_noticed();
+		return;
+	}
 	pivot(i);
 	w.unrecorded = true;
-	if (is_slow ? is_cut() : !goes_on())
+	if (!goes_on())
 		return;
 	monitor();
 	top->exists = draw(2);
