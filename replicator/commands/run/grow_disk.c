@@ -9,6 +9,7 @@
 #include "vm/inventory/next_start.h"
 #include "vm/snapshot/overlays.h"
 
+#define LOCK_MS 30000
 #define TABLES_BYTES (2u << 20) /* the new space itself is a hole */
 
 static enum exit_code find_image(const struct disks *d, const struct def_vm *def,
@@ -96,6 +97,17 @@ static enum exit_code grow_in(struct disks *d, const struct records *records,
 	return EX_DONE;
 }
 
+/* An overlay that has changed unrecorded counts as restored along with whatever is put below it. */
+static void note_growth(struct records *records, const struct def_vm *def)
+{
+	if (!records->comment.intact || inventory_needs_scan(records->inventory))
+		return; /* whoever follows the VM next takes new stamps */
+	g_autofree char *xml = g_strdup(records->xml);
+	records_forget_images(records);
+	records_follow_end(records, def);
+	records_write(records, xml, NULL);
+}
+
 static enum exit_code grow(struct disks *d)
 {
 	struct vt_fail fail = {0};
@@ -103,11 +115,16 @@ static enum exit_code grow(struct disks *d)
 	    records_of_unit(&d->conf, d->conf.directory, d->conn);
 	if (d->live.valid)
 		return grow_in(d, records, &d->live);
+	if (records_lock(records, LOCK_MS, &fail) < 0)
+		return job_fail(&d->job, "%s", fail.text);
 	g_autofree char *xml = records_next_definition(records, &fail);
 	if (!xml)
 		return job_fail(&d->job, "%s", fail.text);
 	DEF_AUTO struct def_vm def = def_read(xml);
-	return grow_in(d, records, &def);
+	if (grow_in(d, records, &def) != EX_DONE)
+		return EX_FAILED;
+	note_growth(records, &def);
+	return EX_DONE;
 }
 
 enum exit_code grow_disk_command(const struct vt_call *call)

@@ -60,30 +60,47 @@ static void identify(const struct following *f,
 static bool has_same_data(const struct following *f, const struct inventory_disk *old,
 			  const struct inventory_layer *layer)
 {
-	if (f->seen->live)
+	if (f->seen->live && !layer->opened && !f->seen->job_runs)
 		return !inventory_was_altered(f->inventory, old, layer, f->images);
 	return layer->stamp.damaged || !inventory_has_changed(layer, f->images);
+}
+
+/* The guest sees a layer through the holes of those above it. */
+static void spoil(struct inventory_disk *disk, const struct inventory_layer *changed)
+{
+	for (struct inventory_layer *layer = disk->top; layer != changed->below;
+	     layer = layer->below)
+		layer->keeps = 0;
 }
 
 static void inherit_layers(const struct following *f, struct inventory_disk *disk,
 			   const struct inventory_disk *old)
 {
-	unsigned begins = 0; /* the snapshot whose new overlay is the layer above */
 	for (struct inventory_layer *layer = disk->top; layer; layer = layer->below) {
 		const struct inventory_layer *was = inventory_layer_in(old, layer->path);
 		const struct inventory_former *former =
 		    inventory_former_at(f->inventory, layer->path);
 		if (was) {
 			layer->made_for = was->made_for;
-			layer->opened = was->opened && f->seen->live;
-			if (has_same_data(f, old, was))
-				layer->keeps = was->keeps;
+			layer->keeps = was->keeps;
+			if (!has_same_data(f, old, was))
+				spoil(disk, layer);
+			/* No job has written to a layer that still keeps a snapshot. */
+			layer->opened = was->opened && f->seen->live && !layer->keeps;
 		} else if (former) {
 			layer->made_for = former->made_for;
 		}
-		if (begins)
-			layer->keeps = begins;
-		begins = former && former->fate == INVENTORY_PLANNED ? former->made_for : 0;
+	}
+}
+
+/* A snapshot begins when the VM has the overlay that was planned for it. */
+static void begin_snapshots(const struct following *f, const struct inventory_disk *disk)
+{
+	for (const struct inventory_layer *layer = disk->top; layer->below; layer = layer->below) {
+		const struct inventory_former *former =
+		    inventory_former_at(f->inventory, layer->path);
+		if (former && former->fate == INVENTORY_PLANNED)
+			layer->below->keeps = former->made_for;
 	}
 }
 
@@ -96,7 +113,9 @@ static void judge_layers(const struct following *f, struct inventory_disk *disk)
 	unsigned above = 0;
 	for (struct inventory_layer *layer = disk->top; layer; layer = layer->below) {
 		bool is_job = same(layer->path, disk->job);
-		if (is_job || layer->keeps != above)
+		if (is_job)
+			spoil(disk, layer);
+		if (layer->keeps != above)
 			layer->keeps = 0;
 		if (!layer->below)
 			layer->made_for = 0; /* `virsh blockpull` has made it an ordinary image */
@@ -205,6 +224,7 @@ static void follow_disk(const struct following *f, struct inventory_disk *disk)
 	if (old && disk->top->missing && !disk->top->below && same(disk->top->path, old->top->path))
 		disk->top->below = old->top->below;
 	inherit_layers(f, disk, old);
+	begin_snapshots(f, disk);
 	judge_layers(f, disk);
 	stamp_layers(f, disk, !f->seen->ended);
 	find_outside(disk, old);

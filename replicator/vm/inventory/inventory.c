@@ -151,6 +151,15 @@ bool inventory_was_altered(const struct inventory *inventory, const struct inven
 	return !qemu_had_it && !layer->stamp.damaged && inventory_has_changed(layer, images);
 }
 
+bool inventory_has_snapshot(const struct inventory *inventory, const struct inventory_disk *disk,
+			    const struct inventory_layer *layer, struct images *images)
+{
+	for (const struct inventory_layer *below = layer; below; below = below->below)
+		if (inventory_was_altered(inventory, disk, below, images))
+			return false;
+	return layer->keeps != 0;
+}
+
 void inventory_restamp(struct inventory *inventory, struct images *images)
 {
 	for (struct inventory_disk *disk = inventory->disks; disk; disk = disk->next)

@@ -129,6 +129,9 @@ bool inventory_has_changed(const struct inventory_layer *layer, struct images *i
  */
 bool inventory_was_altered(const struct inventory *inventory, const struct inventory_disk *disk,
 			   const struct inventory_layer *layer, struct images *images);
+/* Returns true if the layer still has a snapshot's data, and those below it are unaltered too. */
+bool inventory_has_snapshot(const struct inventory *inventory, const struct inventory_disk *disk,
+			    const struct inventory_layer *layer, struct images *images);
 /* Takes the files as they are now for unchanged. */
 void inventory_restamp(struct inventory *inventory, struct images *images);
 

@@ -250,6 +250,16 @@ static int take_back(struct adopt *a, struct vt_fail *fail)
 
 /* ---- 5 to 7: after the unit's file ----------------------------------------------------------- */
 
+/* That of an earlier unit has not followed the VM since. That of a restore is still right. */
+static void drop_old_inventory(const struct adopt *a)
+{
+	RECORDS_AUTO struct records *r = records_of_unit(&a->job.conf, a->job.data, NULL);
+	if (strcmp(r->inventory->host, VM_SAVED_BY_NO_HOST) == 0)
+		return;
+	unlink(VT_WORD("%s/" RECORDS_INVENTORY, a->job.conf.directory));
+	unlink(VT_WORD("%s/" RECORDS_INVENTORY, a->job.data));
+}
+
 /*
  * Saves the records as the agent would. So the definition does not appear changed at the first
  * start, a later change in libvirt is recognised as newer, and overlays that the VM had stopped
@@ -263,9 +273,7 @@ static int save_definition(struct adopt *a, struct vt_fail *fail)
 	if (!xml)
 		return vt_fail(fail, -EIO, "libvirt does not return the new definition");
 	DEF_AUTO struct def_vm def = def_read(xml);
-	/* An inventory from an earlier unit has not followed the VM since. */
-	unlink(VT_WORD("%s/" RECORDS_INVENTORY, a->job.conf.directory));
-	unlink(VT_WORD("%s/" RECORDS_INVENTORY, a->job.data));
+	drop_old_inventory(a);
 	RECORDS_AUTO struct records *r = records_of_unit(&a->job.conf, a->job.data, a->vm.conn);
 	if (images_scan(r->images, fail) < 0)
 		return fail->code;

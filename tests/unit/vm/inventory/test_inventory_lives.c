@@ -461,7 +461,7 @@ static void revert(unsigned i)
 	VIEW_AUTO struct view v = open_view();
 	const struct inventory_disk *known = inventory_disk_with(v.inventory, overlay->path);
 	const struct inventory_layer *base = inventory_layer_in(known, overlay->base->path);
-	if (!base->keeps || inventory_was_altered(v.inventory, known, base, v.images)) {
+	if (!inventory_has_snapshot(v.inventory, known, base, v.images)) {
 		holds(overlay->base_written);
 		w.refused = true;
 		return;
