@@ -207,8 +207,9 @@ static void check_leftovers(const struct host_audit *j, const struct vt_unitconf
 					     "--keep-tpm", "--snapshots-metadata",
 					     "--checkpoints-metadata"),
 				    "libvirt's definition of domain %s was changed on %s, and the "
-				    "unit does not have that change; if you want it, make it again "
-				    "on the host that is PRIM, and then drop this copy",
+				    "unit does not have that change; drop this copy, and if you "
+				    "want "
+				    "the change, then make it again on the host that is PRIM",
 				    u->domain, host_here(j));
 	if (d->abandoned[0])
 		host_report_unready(

@@ -74,11 +74,21 @@ static void settle(virDomainPtr dom, const struct vt_unitconf *unit)
 		vt_unit_log_add(VT_UNIT_LOG(unit->name),
 				"the VM's definition was changed in libvirt, and is saved");
 	if (is_outdated(r, libvirts))
-		records_define(r, dom, &fail);
+		records_define(r, virDomainGetConnect(dom), &fail);
+}
+
+/* A VM that is off can only be edited on its primary, whose libvirt may never have had it. */
+static void introduce(virConnectPtr conn, const struct vt_unitconf *unit)
+{
+	struct vt_fail fail = {.code = 0};
+	RECORDS_AUTO struct records *r = records_of_unit(unit, unit->directory, conn);
+	if (records_lock(r, 0, &fail) >= 0 && !vm_is_half_restored(unit->directory))
+		records_define(r, conn, &fail);
 }
 
 /* After a takeover the start does all this, and must not wait for it. */
-static void keep_records(virDomainPtr dom, const struct vt_unitconf *unit, bool runs, bool disabled)
+static void keep_records(virConnectPtr conn, virDomainPtr dom, const struct vt_unitconf *unit,
+			 bool runs, bool disabled)
 {
 	uint64_t sum = records_libvirt_sum(unit->domain);
 	g_autofree char *libvirts = NULL;
@@ -91,6 +101,8 @@ static void keep_records(virDomainPtr dom, const struct vt_unitconf *unit, bool 
 	if (records_edit_of(r, libvirts) == RECORDS_UNEDITED)
 		records_note_unedited(unit->domain, sum);
 	bool is_takeover = r->inventory->running && !records_ran_here(r) && !disabled;
+	if (!dom && !runs && disabled && r->comment.intact && is_writable_here(unit))
+		introduce(conn, unit);
 	if (!dom || runs || is_takeover)
 		return;
 	if ((records_are_unsettled(r, libvirts) || is_outdated(r, libvirts)) &&
@@ -115,7 +127,7 @@ void ready_tend(virConnectPtr conn, const struct vt_unitconf *unit, bool disable
 		return;
 	virDomainPtr dom = find_domain(conn, unit->domain);
 	bool runs = qemu_proc_find(unit->domain) != 0 || (dom && virDomainIsActive(dom) != 0);
-	keep_records(dom, unit, runs, disabled);
+	keep_records(conn, dom, unit, runs, disabled);
 	if (runs)
 		vm_each_running_layer(unit->domain, where, seal, (void *)unit);
 	else if (dom)

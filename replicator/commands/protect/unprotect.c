@@ -12,6 +12,7 @@
 #include "commands/job/rules.h"
 #include "vm/running/domain.h"
 #include "vm/snapshot/files.h"
+#include "vm/inventory/next_start.h"
 
 struct side {
 	char host[VT_HOST_NAME_MAX + 1];
@@ -222,6 +223,22 @@ static enum exit_code check_no_snapshot(struct unprotect *u, const struct vt_uni
 			VT_SHELL("vmtwin", "snapshot", conf->name, "--delete"));
 }
 
+/* `vmtwin release` would refuse that only after the VM has left the cluster. */
+static enum exit_code check_images(struct unprotect *u, const struct vt_unitconf *conf)
+{
+	struct vt_fail why = {0};
+	const struct pacemaker_resource *vm = vm_find(u->job.crm, conf->name, conf->domain);
+	if (vm && vm->node[0])
+		return EX_DONE;
+	RECORDS_AUTO struct records *r =
+	    records_of_unit(conf, VT_WORD("%s/data", conf->store), NULL);
+	g_autofree char *xml = records_next_definition(r, &why);
+	if (xml || !r->unclear.target)
+		return EX_DONE;
+	return job_fail(&u->job, "%s; first decide that with `%s`", why.text,
+			VT_SHELL("vmtwin", "force-start", conf->name));
+}
+
 static enum exit_code unprotect(struct unprotect *u)
 {
 	struct job *job = &u->job;
@@ -238,7 +255,8 @@ static enum exit_code unprotect(struct unprotect *u)
 	/* `vmtwin release` checks that too, but only after the VM has left the cluster. */
 	if (in_cluster && here.has_unit && job_need_finished(job, &here.conf) != EX_DONE)
 		return EX_FAILED;
-	if (in_cluster && here.has_unit && check_no_snapshot(u, &here.conf) != EX_DONE)
+	if (in_cluster && here.has_unit &&
+	    (check_no_snapshot(u, &here.conf) != EX_DONE || check_images(u, &here.conf) != EX_DONE))
 		return EX_FAILED;
 	if (in_cluster && (job_may_stop(job, &(struct job_stop){.unit = job->subject}) != EX_DONE ||
 			   job_remove(job, true) != EX_DONE))

@@ -15,6 +15,7 @@
 #include "commands/run/disks.h"
 #include "commands/job/room.h"
 #include "commands/job/rules.h"
+#include "vm/inventory/records.h"
 
 #define TARGET_MAX 64
 
@@ -177,6 +178,20 @@ static enum exit_code refuse_snapshots(struct disks *d, const struct import_disk
 			d->job.self);
 }
 
+/* A copy of the whole chain would end the way back to the snapshot. */
+static enum exit_code refuse_own_snapshot(const struct disks *d, const struct import_disk *disk)
+{
+	RECORDS_AUTO struct records *r = records_of_unit(&d->conf, d->conf.directory, d->conn);
+	const struct inventory_disk *known = inventory_disk_at(r->inventory, disk->target);
+	for (const struct inventory_layer *l = known ? known->top : NULL; l; l = l->below)
+		if (l->keeps)
+			return job_fail(&d->job,
+					"the VM could not be reverted to its snapshot afterwards; "
+					"first run `%s`",
+					VT_SHELL("vmtwin", "snapshot", d->conf.name, "--delete"));
+	return EX_DONE;
+}
+
 static enum exit_code import(struct disks *d)
 {
 	struct import_disk live, defined, *disk = &live;
@@ -205,6 +220,7 @@ static enum exit_code import(struct disks *d)
 				VT_SHELL("virsh", "edit", VM_DOMAIN(d->dom)), d->job.self);
 	bool copies = plan.copies;
 	if (refuse_other_job(d, &live) != EX_DONE ||
+	    (copies && !plan.shallow && refuse_own_snapshot(d, disk) != EX_DONE) ||
 	    (copies && strcmp(disk->format, "qcow2") == 0 && refuse_snapshots(d, disk) != EX_DONE))
 		return EX_FAILED;
 	enum exit_code code = EX_DONE;

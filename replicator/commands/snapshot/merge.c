@@ -17,6 +17,7 @@
 #include "vm/running/qemu_proc.h"
 #include "vm/running/quiesce.h"
 #include "vm/unit/apparmor.h"
+#include "vm/running/domain.h"
 
 struct merge {
 	char target[64], base[VT_PATH_MAX]; /* the target is "" if no disk is left */
@@ -48,8 +49,12 @@ static enum exit_code check_disk(const struct disks *d, const struct inventory_d
 	if (!disk->top->made_for)
 		return job_fail(&d->job,
 				"another program has put an overlay on disk %s since the snapshot; "
-				"wait until it has merged that again",
-				disk->target);
+				"wait until it has merged that again. If it will not, run `%s` on "
+				"%s",
+				disk->target,
+				VT_SHELL("virsh", "blockcommit", VM_DOMAIN(d->dom), disk->target,
+					 "--active", "--shallow", "--pivot"),
+				d->job.self);
 	const char *base = disk->top->below->path;
 	if (disk->job[0] && strcmp(disk->job, base) != 0)
 		return job_fail(&d->job, "a block job is copying disk %s; wait for its end",
@@ -109,13 +114,8 @@ static enum exit_code define_base(struct disks *d, const struct records *r,
 	return disks_define(d);
 }
 
-/* The inventory must know of the job before that writes to the base. */
-static int begin_commit(const struct disks *d, struct records *r, struct inventory_disk *disk,
-			struct vt_fail *fail)
+static int write_records(const struct disks *d, struct records *r, struct vt_fail *fail)
 {
-	const unsigned flags = VIR_DOMAIN_BLOCK_COMMIT_ACTIVE | VIR_DOMAIN_BLOCK_COMMIT_SHALLOW;
-	bool is_begun = disk->job[0] != '\0';
-	inventory_begin_merge(disk);
 	g_autofree char *xml = virDomainGetXMLDesc(d->dom, SNAPSHOT_DEFINITION_FLAGS);
 	int rc = -EIO;
 	if (xml)
@@ -123,6 +123,18 @@ static int begin_commit(const struct disks *d, struct records *r, struct invento
 	if (rc < 0)
 		return vt_fail(fail, rc, "cannot write the VM's records in %s: %s",
 			       d->conf.directory, strerror(-rc));
+	return 0;
+}
+
+/* The inventory must know of the job before that writes to the base. */
+static int begin_commit(const struct disks *d, struct records *r, struct inventory_disk *disk,
+			struct vt_fail *fail)
+{
+	const unsigned flags = VIR_DOMAIN_BLOCK_COMMIT_ACTIVE | VIR_DOMAIN_BLOCK_COMMIT_SHALLOW;
+	bool is_begun = disk->job[0] != '\0';
+	inventory_begin_merge(disk);
+	if (write_records(d, r, fail) < 0)
+		return fail->code;
 	if (is_begun)
 		return 0;
 	if (apparmor_drop_denial(APPARMOR_DIR, d->live.uuid, disk->job, fail) < 0 ||
@@ -174,6 +186,12 @@ static int finish_commit(struct disks *d, struct merge *m, struct vt_fail *fail)
 		return fail->code;
 	RECORDS_AUTO struct records *r = snapshot_look(d, fail);
 	if (!r)
+		return fail->code;
+	struct inventory_disk *disk = inventory_disk_at(r->inventory, m->target);
+	if (!disk || strcmp(disk->job, m->base) != 0)
+		return vt_fail(fail, -ECANCELED, "the merge of disk %s was cancelled", m->target);
+	disk->own_job = true;
+	if (write_records(d, r, fail) < 0)
 		return fail->code;
 	return snapshot_switch_images(d, r, pivot, m, fail);
 }

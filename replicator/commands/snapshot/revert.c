@@ -184,11 +184,7 @@ static int replace_files(const struct revert *r, struct vt_fail *fail)
 	    snapshot_plan_revert(records, &r->conf, &plan, fail) < 0 ||
 	    snapshot_revert(records, &plan, fail) < 0)
 		return fail->code;
-	virDomainPtr dom = vm_domain_of_unit(r->conn, &r->conf, &ignored);
-	if (dom) {
-		records_define(records, dom, &ignored);
-		virDomainFree(dom);
-	}
+	records_define(records, r->conn, &ignored);
 	return 0;
 }
 

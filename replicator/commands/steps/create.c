@@ -21,6 +21,7 @@
 #include "vm/unit/apparmor.h"
 #include "commands/command.h"
 #include "vm/unit/create.h"
+#include "vm/inventory/records.h"
 
 struct args {
 	char directory[DIR_PATH_MAX], hosts[2 * VT_HOST_NAME_MAX + 8], store[DIR_PATH_MAX];
@@ -289,6 +290,8 @@ static int create(struct create_job *job, struct vt_fail *fail)
 	if (lock < 0)
 		return lock;
 	rc = create_check(job, fail); /* again, now that nobody else changes units */
+	if (rc == 0)		      /* that of an earlier unit has not followed the VM since */
+		unlink(VT_WORD("%s/" RECORDS_INVENTORY, job->conf.directory));
 	if (rc == 0)
 		rc = create_make(job, &immutable, fail);
 	if (rc == 0) {

@@ -227,19 +227,26 @@ static bool follow_switch(const struct choosing *c, const struct inventory_disk 
 
 /*
  * An overlay fits only the data that its base had when it was made. Whoever has changed the overlay
- * too, as by restoring both, is trusted to have done that in step.
+ * afterwards, as by restoring both, is trusted to have done that in step.
  */
+static bool rests_on_old_base(const struct choosing *c, const struct inventory_layer *layer)
+{
+	const struct image *image = images_get(c->images, layer->path);
+	const struct image *base = layer->below ? images_get(c->images, layer->below->path) : NULL;
+	return image && !image->empty &&
+	       (!inventory_has_changed(layer, c->images) || (base && is_later(base, image)));
+}
+
 static bool check_bases(const struct choosing *c, const struct inventory_disk *disk,
 			const struct inventory_want *want)
 {
 	const struct inventory_layer *layer = inventory_layer_in(disk, want->image);
 	const char *unchanged = NULL;
 	for (layer = layer ? layer : disk->top; layer; layer = layer->below) {
-		const struct image *image = images_get(c->images, layer->path);
 		if (unchanged && inventory_was_altered(c->inventory, disk, layer, c->images))
 			return refuse(c, want, layer->path, unchanged,
 				      "but was changed while the VM did not use it");
-		if (image && !image->empty && !inventory_has_changed(layer, c->images))
+		if (rests_on_old_base(c, layer))
 			unchanged = layer->path;
 	}
 	return true;

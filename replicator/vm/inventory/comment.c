@@ -9,6 +9,7 @@
 #include "base/text/shell.h"
 #include "vm/files/snapshot_names.h"
 #include "vm/inventory/follow.h"
+#include "vm/files/file.h"
 
 #define CLOCKS_DIFFER_S 600 /* at most, between the hosts that have set the files' times */
 
@@ -40,7 +41,20 @@ void inventory_to_comment(const struct inventory *inventory, struct vm_saved *co
 	}
 }
 
-/* No QEMU can have run on images that are all as they were when the VM had ended. */
+static bool names_new_image(const struct inventory *inventory, struct images *images,
+			    const struct vm_saved *comment)
+{
+	for (const struct vm_disk *line = comment->disk; line < comment->disk + comment->disk_count;
+	     line++)
+		if (images_get(images, line->image) &&
+		    !inventory_disk_with(inventory, line->image) &&
+		    !inventory_former_at(inventory, line->image) &&
+		    !inventory_other_at(inventory, line->image))
+			return true;
+	return false;
+}
+
+/* No guest has written to images that are all as they were when the VM had ended. */
 static bool is_untouched(const struct inventory *inventory, struct images *images)
 {
 	for (const struct inventory_disk *disk = inventory->disks; disk; disk = disk->next)
@@ -56,7 +70,8 @@ enum inventory_order inventory_order_of(const struct inventory *inventory, struc
 {
 	if (!comment->host[0] || comment->generation == inventory->generation)
 		return INVENTORY_IS_CURRENT;
-	if (comment->generation == 0 && is_untouched(inventory, images))
+	if (comment->generation == 0 && is_untouched(inventory, images) &&
+	    !names_new_image(inventory, images, comment))
 		return INVENTORY_MAY_BE_NEWER;
 	if (comment->generation == 0 || comment->generation > inventory->generation)
 		return INVENTORY_IS_OLDER;
@@ -85,11 +100,35 @@ static struct inventory_layer *chain_of(struct inventory *inventory, struct imag
 	return top;
 }
 
+static bool is_lost_overlay(struct images *images, const struct inventory_layer *layer)
+{
+	return g_str_has_prefix(vm_file_name(layer->path), SNAPSHOT_OVERLAY_PREFIX) &&
+	       !images_get(images, layer->path);
+}
+
+/* A revert deletes the overlays first. The snapshot's definition still names their bases. */
+static struct inventory_layer *base_in_snapshot(struct inventory *inventory, struct images *images,
+						const char *target)
+{
+	struct vt_fail doubt = {.code = 0}, why;
+	g_autofree char *xml =
+	    vm_read_file(VT_WORD("%s/" SNAPSHOT_DIR "/" SNAPSHOT_DEFINITION, images->where->at),
+			 &doubt, &why);
+	DEF_AUTO struct def_vm def = def_read(doubt.code == 0 ? xml : NULL);
+	struct vt_walk walk = vt_layers_of(&def, *images->where);
+	for (const struct vt_layer *l; (l = vt_layers_next(&walk));)
+		if (vt_layer_is_top(l) && strcmp(l->target, target) == 0)
+			return chain_of(inventory, images, l->path, l->format);
+	return NULL;
+}
+
 static struct inventory_disk *disk_of(struct inventory *inventory, struct images *images,
 				      const struct vm_disk *line)
 {
 	struct inventory_disk *disk = inventory_new_disk(inventory, line->target);
 	disk->top = chain_of(inventory, images, line->image, line->format);
+	if (disk->top && is_lost_overlay(images, disk->top))
+		disk->top->below = base_in_snapshot(inventory, images, line->target);
 	if (line->outside[0]) {
 		struct inventory_layer *outside = inventory_new_layer(inventory, line->outside, "");
 		outside->local = outside->path;
@@ -156,7 +195,17 @@ static struct inventory_disk *add_detached(struct inventory *inventory, struct i
 	return disk;
 }
 
-/* Returns true if the inventory did not know the overlay as one of vmtwin's. */
+/* Returns true if the inventory did not know the layer as an overlay of vmtwin's. */
+static bool take_layer(struct images *images, struct inventory_layer *layer, unsigned snapshot)
+{
+	if (layer->made_for || !layer->below)
+		return false;
+	layer->made_for = snapshot;
+	if (is_as_old_as_snapshot(images, layer->below->path))
+		layer->below->keeps = snapshot;
+	return true;
+}
+
 static bool take_overlay(struct inventory *inventory, struct images *images,
 			 const struct image *overlay, unsigned snapshot)
 {
@@ -172,13 +221,7 @@ static bool take_overlay(struct inventory *inventory, struct images *images,
 	}
 	if (!disk)
 		disk = add_detached(inventory, images, overlay->path);
-	struct inventory_layer *layer = inventory_layer_in(disk, overlay->path);
-	if (layer->made_for || !layer->below)
-		return false;
-	layer->made_for = snapshot;
-	if (is_as_old_as_snapshot(images, layer->below->path))
-		layer->below->keeps = snapshot;
-	return true;
+	return take_layer(images, inventory_layer_in(disk, overlay->path), snapshot);
 }
 
 static void take_snapshot(struct inventory *inventory, struct images *images)
@@ -193,6 +236,9 @@ static void take_snapshot(struct inventory *inventory, struct images *images)
 			found |=
 			    take_overlay(inventory, images, overlay, inventory->last_snapshot + 1);
 	}
+	for (const struct inventory_disk *disk = inventory->disks; disk; disk = disk->next)
+		if (is_lost_overlay(images, disk->top))
+			found |= take_layer(images, disk->top, inventory->last_snapshot + 1);
 	inventory->last_snapshot += found;
 }
 

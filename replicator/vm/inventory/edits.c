@@ -139,12 +139,12 @@ int records_settle(struct records *r, const char *libvirts, enum records_occasio
 	return records_write(r, chosen ? chosen : xml, waits ? NULL : libvirts);
 }
 
-int records_define(struct records *r, virDomainPtr dom, struct vt_fail *fail)
+int records_define(struct records *r, virConnectPtr conn, struct vt_fail *fail)
 {
 	const unsigned flags = VIR_DOMAIN_XML_INACTIVE | VIR_DOMAIN_XML_SECURE;
 	if (!r->comment.intact || r->doubt.code != 0)
 		return 0;
-	virDomainPtr defined = virDomainDefineXML(virDomainGetConnect(dom), r->xml);
+	virDomainPtr defined = virDomainDefineXML(conn, r->xml);
 	if (!defined)
 		return vt_fail(fail, -EIO, "libvirt does not accept %s: %s", r->definition,
 			       virGetLastErrorMessage());

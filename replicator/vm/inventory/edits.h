@@ -39,10 +39,10 @@ bool records_are_unsettled(const struct records *r, const char *libvirts);
  */
 int records_settle(struct records *r, const char *libvirts, enum records_occasion occasion);
 /*
- * Gives the locked records' definition to the libvirt that knows the VM as dom, so that a person
- * edits the right one. The VM must be off. A file that a person wrote waits for the next start.
+ * Gives the locked records' definition to this host's libvirt, so that a person edits the
+ * right one. The VM must be off. A file that a person wrote waits for the next start.
  * Returns 0, or a negative errno with the reason in fail.
  */
-int records_define(struct records *r, virDomainPtr dom, struct vt_fail *fail);
+int records_define(struct records *r, virConnectPtr conn, struct vt_fail *fail);
 
 #endif

@@ -136,12 +136,11 @@ static void stamp_layers(const struct following *f, struct inventory_disk *disk,
 	}
 }
 
-/* Only QEMU can report a whole merge: a person may have started the VM on a half-merged base. */
-static enum inventory_fate fate_of(const struct following *f, const struct inventory_layer *layer,
+static enum inventory_fate fate_of(const struct inventory_layer *layer,
 				   const struct inventory_disk *old,
 				   const struct inventory_disk *disk)
 {
-	bool has_switched = f->seen->live && same(disk->top->path, old->job);
+	bool has_switched = same(disk->top->path, old->job);
 	if (has_switched && old->own_job && layer == old->top)
 		return INVENTORY_MERGED;
 	if (has_switched || inventory_layer_in(disk, old->top->path))
@@ -157,7 +156,7 @@ static void note_formers(const struct following *f, const struct inventory_disk 
 			continue;
 		struct inventory_former *former =
 		    inventory_add_former(f->inventory, layer->path, layer->made_for,
-					 fate_of(f, layer, old, disk));
+					 fate_of(layer, old, disk));
 		former->disk = disk->id;
 		if (former->fate == INVENTORY_ABANDONED && layer->below)
 			former->base = layer->below->stamp;

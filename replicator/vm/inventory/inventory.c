@@ -66,7 +66,6 @@ void inventory_begin_merge(struct inventory_disk *disk)
 {
 	struct inventory_layer *base = disk->top->below;
 	disk->job = base->path;
-	disk->own_job = true;
 	base->opened = true;
 	base->keeps = 0;
 }
@@ -166,6 +165,11 @@ void inventory_restamp(struct inventory *inventory, struct images *images)
 		for (struct inventory_layer *layer = disk->top; layer; layer = layer->below)
 			if (inventory_has_changed(layer, images))
 				layer->stamp = images_get(images, layer->path)->stamp;
+	for (struct inventory_other *other = inventory->others; other; other = other->next) {
+		const struct image *image = images_get(images, other->path);
+		if (image && other->writer != VM_WRITER_OTHER)
+			other->stamp = image->stamp;
+	}
 }
 
 static bool has_overlay(struct images *images, const char *path)

@@ -37,7 +37,7 @@ struct inventory_disk {
 	bool attached;		     /* the VM had it when it ran last */
 	bool redefined;		     /* the VM runs, and its definition does not name the top */
 	const char *job;	     /* a block job copies the disk there, and may switch to it */
-	bool own_job;		     /* that is vmtwin's merge */
+	bool own_job;		     /* vmtwin's merge has caught up, and is about to switch */
 	const char *outside;	     /* has the newest data, and is only on the inventory's host */
 	const char *inside, *inside_format; /* the newest image that both hosts have */
 };

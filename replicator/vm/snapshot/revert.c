@@ -49,8 +49,12 @@ static int take_back(struct planning *p, const struct vt_layer *top,
 	if (top->place != VT_IN_UNIT || top->error != 0)
 		return vt_fail(p->fail, -ENOENT, "the snapshot needs %s, which is not in the unit",
 			       top->name);
-	if (!disk || !base || base == disk->top ||
-	    !inventory_has_snapshot(p->r->inventory, disk, base, p->r->images))
+	if (!disk || !base)
+		return vt_fail(p->fail, -ESTALE,
+			       "disk %s is no longer based on %s, so there is no way back to the "
+			       "snapshot; see `%s`",
+			       top->target, top->path, VT_SHELL("vmtwin", "backup", "--list"));
+	if (base == disk->top || !inventory_has_snapshot(p->r->inventory, disk, base, p->r->images))
 		return vt_fail(p->fail, -ESTALE,
 			       "%s has been written to since the snapshot, so there is no way back "
 			       "to that; see `%s`",

@@ -17,6 +17,11 @@
 #include "vm/running/qemu_proc.h"
 #include "commands/job/may_stop.h"
 #include "commands/backups/restore/restore.h"
+#include "base/paths.h"
+#include "vm/inventory/edits.h"
+#include "vm/running/connect.h"
+
+#define LOCK_MS 30000
 
 struct place {
 	struct restore *r;
@@ -193,6 +198,19 @@ static enum exit_code swap(struct place *p)
 	return EX_DONE;
 }
 
+/* A person may edit the VM next. Its start does this too. */
+static void give_to_libvirt(const struct place *p)
+{
+	struct vt_fail ignored;
+	virConnectPtr conn = vm_libvirt_open(VT_LIBVIRT_URI);
+	if (!conn)
+		return;
+	RECORDS_AUTO struct records *r = records_of_unit(&p->conf, p->conf.directory, conn);
+	if (records_lock(r, LOCK_MS, &ignored) >= 0)
+		records_define(r, conn, &ignored);
+	virConnectClose(conn);
+}
+
 static enum exit_code finish(struct place *p)
 {
 	const struct restore *r = p->r;
@@ -220,6 +238,7 @@ static enum exit_code finish(struct place *p)
 		p->vm = *vm;
 		code = job_start_or_stop_vm(p->job, &p->vm, JOB_RUNS);
 	} else {
+		give_to_libvirt(p);
 		job_print(p->job, "stays off; to start it: %s",
 			  VT_SHELL("vmtwin", "start", r->unit));
 	}

@@ -254,10 +254,9 @@ static int take_back(struct adopt *a, struct vt_fail *fail)
 static void drop_old_inventory(const struct adopt *a)
 {
 	RECORDS_AUTO struct records *r = records_of_unit(&a->job.conf, a->job.data, NULL);
-	if (strcmp(r->inventory->host, VM_SAVED_BY_NO_HOST) == 0)
-		return;
 	unlink(VT_WORD("%s/" RECORDS_INVENTORY, a->job.conf.directory));
-	unlink(VT_WORD("%s/" RECORDS_INVENTORY, a->job.data));
+	if (strcmp(r->inventory->host, VM_SAVED_BY_NO_HOST) != 0)
+		unlink(VT_WORD("%s/" RECORDS_INVENTORY, a->job.data));
 }
 
 /*

@@ -318,10 +318,14 @@ static void end_qemu(void)
 	}
 }
 
+/* A definition that does not name the top cannot show whether a commit has switched. */
 static void close_tops(void)
 {
-	for (unsigned i = 0; i < DISKS; i++)
-		w.disk[i].top->closed = w.disk[i].top->watched;
+	for (unsigned i = 0; i < DISKS; i++) {
+		struct file *top = w.disk[i].top;
+		top->closed = top->watched;
+		w.unrecorded |= top->closed && w.libvirts.disk[i].file != top;
+	}
 }
 
 static bool shut_down(void)
@@ -429,13 +433,19 @@ static void merge(unsigned i)
 		return;
 	VIEW_AUTO struct view v = open_view();
 	follow(&v);
-	inventory_begin_merge(inventory_disk_with(v.inventory, disk->top->path));
+	struct inventory_disk *known = inventory_disk_with(v.inventory, disk->top->path);
+	inventory_begin_merge(known);
 	disk->top->base_written = true;
 	save(&v);
 	if (!goes_on())
 		return;
 	disk->job = disk->top->base;
 	copy_blocks(disk, draw(BLOCKS + 1));
+	if (!goes_on())
+		return;
+	copy_blocks(disk, BLOCKS);
+	known->own_job = true;
+	save(&v);
 	if (!goes_on())
 		return;
 	disk->top->merged = true;
