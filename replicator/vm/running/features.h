@@ -8,6 +8,7 @@
 
 #include <libvirt/libvirt.h>
 #include <libxml/tree.h>
+#include <stdbool.h>
 
 /* What decides which features a guest can have on a host. */
 struct vm_hypervisor {
