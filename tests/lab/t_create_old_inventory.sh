@@ -25,5 +25,5 @@ need "the VM is switched off" virsh_on host1 destroy vm1
 # shellcheck disable=SC2086 # words
 need "the unit is made" on_both $create_vm1
 need "the cluster gets it" on host1 timeout 300 vmtwin-config apply vm1
-wait_for 90 vm_runs_on host1 || { check "the start is refused with the reason" says fail 'unclear which image' job host1 status vm1; exit; }
+wait_for 90 vm_runs_on host1 || { check "the start is refused with the reason" says fail 'two images of disk vdb may be the right one' job host1 status vm1; exit; }
 check "it has the guest's last data" is_overwritten

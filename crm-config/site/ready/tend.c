@@ -15,6 +15,7 @@
 #include "base/unit_paths.h"
 #include "vm/disks/restoring.h"
 #include "vm/inventory/edits.h"
+#include "vm/definition/portable.h"
 
 #define WORKER_MS 500
 #define DEFINITION (VIR_DOMAIN_XML_INACTIVE | VIR_DOMAIN_XML_SECURE)
@@ -49,14 +50,28 @@ static void seal_defined(virDomainPtr dom, const struct vt_unitconf *unit, struc
 
 /* ---- the records ----------------------------------------------------------------------------- */
 
-/* Returns true if libvirt has no edit, and the unit's definition was not saved from it. */
+/* Returns true if libvirt has no edit, and the unit's definition is not what it has. */
 static bool is_outdated(const struct records *r, const char *libvirts)
 {
 	DEF_AUTO struct def_vm ours = def_read(r->xml);
 	DEF_AUTO struct def_vm theirs = def_read(libvirts);
 	return r->comment.intact && !r->inventory->running && ours.valid &&
-	       strcmp(ours.uuid, theirs.uuid) == 0 && !records_were_saved_here(r) &&
+	       strcmp(ours.uuid, theirs.uuid) == 0 &&
+	       !(records_were_saved_here(r) &&
+		 vm_portable_same(r->xml, strlen(r->xml), libvirts)) &&
 	       records_edit_of(r, libvirts) == RECORDS_UNEDITED;
+}
+
+static void log_edit(const char *unit, const struct inventory_want *wants)
+{
+	vt_unit_log_add(VT_UNIT_LOG(unit),
+			"the VM's definition was changed in libvirt, and is saved");
+	for (const struct inventory_want *want = wants; want; want = want->next)
+		if (want->image && strcmp(want->image, want->path) != 0)
+			vt_unit_log_add(VT_UNIT_LOG(unit),
+					VT_WORD("but disk %s stays %s, which has newer data than "
+						"%s",
+						want->target, want->image, want->path));
 }
 
 static void settle(virDomainPtr dom, const struct vt_unitconf *unit)
@@ -71,8 +86,7 @@ static void settle(virDomainPtr dom, const struct vt_unitconf *unit)
 	if (!libvirts || records_settle(r, libvirts, RECORDS_START) < 0)
 		return;
 	if (is_edited)
-		vt_unit_log_add(VT_UNIT_LOG(unit->name),
-				"the VM's definition was changed in libvirt, and is saved");
+		log_edit(unit->name, r->wants);
 	if (is_outdated(r, libvirts))
 		records_define(r, virDomainGetConnect(dom), &fail);
 }
@@ -99,7 +113,7 @@ static void keep_records(virConnectPtr conn, virDomainPtr dom, const struct vt_u
 	if (!r->xml || (dom && !libvirts))
 		return;
 	if (records_edit_of(r, libvirts) == RECORDS_UNEDITED)
-		records_note_unedited(unit->domain, sum);
+		records_note_unedited(unit->domain, sum, r->comment.generation);
 	bool is_takeover = r->inventory->running && !records_ran_here(r) && !disabled;
 	if (!dom && !runs && disabled && r->comment.intact && is_writable_here(unit))
 		introduce(conn, unit);

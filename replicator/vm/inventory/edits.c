@@ -15,7 +15,7 @@
 #include "vm/definition/portable.h"
 
 #define NOTES_DIR VT_EVENTS_DIR "/unedited"
-#define NOTE_TEXT 20
+#define NOTE_TEXT 40
 
 /* ---- this host's note ------------------------------------------------------------------------ */
 
@@ -28,25 +28,29 @@ uint64_t records_libvirt_sum(const char *domain)
 	return vm_saved_sum(text);
 }
 
+struct note {
+	uint64_t sum;
+	unsigned generation; /* of the unit's definition at that time */
+};
+
 /* Returns false if there is no note. */
-static bool read_note(const char *domain, uint64_t *sum)
+static bool read_note(const char *domain, struct note *note)
 {
 	char text[NOTE_TEXT];
-	if (vt_read_file(VT_WORD(NOTES_DIR "/%s", domain), text, sizeof text, NULL) != 0)
-		return false;
-	*sum = g_ascii_strtoull(text, NULL, 16);
-	return true;
+	*note = (struct note){.sum = 0};
+	return vt_read_file(VT_WORD(NOTES_DIR "/%s", domain), text, sizeof text, NULL) == 0 &&
+	       sscanf(text, "%" SCNx64 " %u", &note->sum, &note->generation) >= 1;
 }
 
 /* Without a note, an edit on a host that has never had the VM is only found at the next start. */
-void records_note_unedited(const char *domain, uint64_t sum)
+void records_note_unedited(const char *domain, uint64_t sum, unsigned generation)
 {
-	uint64_t noted;
-	if (read_note(domain, &noted) && noted == sum)
+	struct note old;
+	if (read_note(domain, &old) && old.sum == sum && old.generation == generation)
 		return;
 	vt_events_dir_make();
 	mkdir(NOTES_DIR, 0700);
-	vt_put_file(NOTES_DIR, domain, VT_WORD("%016" PRIx64 "\n", sum), 0600);
+	vt_put_file(NOTES_DIR, domain, VT_WORD("%016" PRIx64 " %u\n", sum, generation), 0600);
 }
 
 /* ---- whose definition counts ----------------------------------------------------------------- */
@@ -82,12 +86,15 @@ enum records_edit records_edit_of(const struct records *r, const char *libvirts)
 	DEF_AUTO struct def_vm theirs = def_read(libvirts);
 	if (!theirs.valid || strcmp(ours.uuid, theirs.uuid) != 0)
 		return RECORDS_UNEDITED; /* it is another VM of the same name */
-	uint64_t noted;
-	bool has_note = read_note(theirs.name, &noted);
-	/* A note may be older than the last save from this host's libvirt. */
+	struct note note;
+	bool has_note = read_note(theirs.name, &note);
+	bool is_noted = has_note && note.sum == records_libvirt_sum(theirs.name);
+	/* A note from before the last save says nothing if that was a save from this libvirt. */
+	if (is_noted && (!here || note.generation >= comment->generation))
+		return RECORDS_UNEDITED;
 	if (here && comment->intact && !lacks_image(r, &theirs))
 		return RECORDS_EDITED;
-	if (has_note ? noted == records_libvirt_sum(theirs.name) : !was_here)
+	if (is_noted || (!has_note && !was_here))
 		return RECORDS_UNEDITED;
 	return RECORDS_EDITED_ASIDE;
 }

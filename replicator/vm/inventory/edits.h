@@ -24,8 +24,9 @@ const char *records_truth(const struct records *r, const char *libvirts);
 
 /* Returns the checksum of libvirt's file for the domain. Ask for it before the definition. */
 uint64_t records_libvirt_sum(const char *domain);
-/* Notes that the file with this checksum has no edit that the unit lacks. */
-void records_note_unedited(const char *domain, uint64_t sum);
+/* Notes that the file with this checksum has no edit that the unit's definition of this generation
+ * lacks. */
+void records_note_unedited(const char *domain, uint64_t sum, unsigned generation);
 
 /*
  * Returns true if records_settle() has work: the VM is off, but the inventory does not say so yet,

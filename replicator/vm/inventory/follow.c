@@ -218,7 +218,6 @@ static void follow_disk(const struct following *f, struct inventory_disk *disk)
 		disk->id = ++f->inventory->last_disk;
 	disk->attached = true;
 	disk->redefined = !f->seen->ended && !inventory_is_wanted(f->seen->wants, disk->top->path);
-	disk->own_job = old && old->own_job && same(old->job, disk->job);
 	/* An image that is gone no longer names its base. */
 	if (old && disk->top->missing && !disk->top->below && same(disk->top->path, old->top->path))
 		disk->top->below = old->top->below;

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "vm/inventory/inventory.h"
 
+#define NS_PER_S 1000000000
+
 struct inventory *inventory_new(void)
 {
 	struct inventory *inventory = g_new0(struct inventory, 1);
@@ -159,12 +161,30 @@ bool inventory_has_snapshot(const struct inventory *inventory, const struct inve
 	return layer->keeps != 0;
 }
 
+/* tar keeps only whole seconds. */
+static bool has_its_time(const struct inventory_layer *layer, struct images *images)
+{
+	const struct image *image = has_stamp(layer) ? images_get(images, layer->path) : NULL;
+	return image && image->stamp.bytes == layer->stamp.bytes &&
+	       image->stamp.written_ns / NS_PER_S == layer->stamp.written_ns / NS_PER_S;
+}
+
+/* If the copy has kept the time of one layer, then another one had changed before it. */
+static void restamp_disk(const struct inventory_disk *disk, struct images *images)
+{
+	bool keeps_times = false;
+	for (const struct inventory_layer *layer = disk->top; layer; layer = layer->below)
+		keeps_times |= has_its_time(layer, images);
+	for (struct inventory_layer *layer = disk->top; layer; layer = layer->below)
+		if (inventory_has_changed(layer, images) &&
+		    (!keeps_times || has_its_time(layer, images)))
+			layer->stamp = images_get(images, layer->path)->stamp;
+}
+
 void inventory_restamp(struct inventory *inventory, struct images *images)
 {
-	for (struct inventory_disk *disk = inventory->disks; disk; disk = disk->next)
-		for (struct inventory_layer *layer = disk->top; layer; layer = layer->below)
-			if (inventory_has_changed(layer, images))
-				layer->stamp = images_get(images, layer->path)->stamp;
+	for (const struct inventory_disk *disk = inventory->disks; disk; disk = disk->next)
+		restamp_disk(disk, images);
 	for (struct inventory_other *other = inventory->others; other; other = other->next) {
 		const struct image *image = images_get(images, other->path);
 		if (image && other->writer != VM_WRITER_OTHER)

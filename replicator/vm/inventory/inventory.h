@@ -37,7 +37,7 @@ struct inventory_disk {
 	bool attached;		     /* the VM had it when it ran last */
 	bool redefined;		     /* the VM runs, and its definition does not name the top */
 	const char *job;	     /* a block job copies the disk there, and may switch to it */
-	bool own_job;		     /* vmtwin's merge has caught up, and is about to switch */
+	bool own_job;		     /* vmtwin's merge switches there before the next sighting */
 	const char *outside;	     /* has the newest data, and is only on the inventory's host */
 	const char *inside, *inside_format; /* the newest image that both hosts have */
 };
@@ -132,7 +132,7 @@ bool inventory_was_altered(const struct inventory *inventory, const struct inven
 /* Returns true if the layer still has a snapshot's data, and those below it are unaltered too. */
 bool inventory_has_snapshot(const struct inventory *inventory, const struct inventory_disk *disk,
 			    const struct inventory_layer *layer, struct images *images);
-/* Takes the files as they are now for unchanged. */
+/* Takes the files for unchanged, as far as copying them explains their stamps. */
 void inventory_restamp(struct inventory *inventory, struct images *images);
 
 /*

@@ -2,9 +2,11 @@
 #include "vm/inventory/records.h"
 
 #include <errno.h>
+#include <fcntl.h>
 #include <stdlib.h>
 #include <unistd.h>
 
+#include "base/os/domain_files.h"
 #include "base/os/lock.h"
 #include "base/os/replace.h"
 #include "base/text/shell.h"
@@ -404,10 +406,22 @@ static void watch_tops(const struct records *r)
 				images_watch(r->images, disk->top->path);
 }
 
+/* libvirt does not flush its rename. After a power cut its older file would count as an edit. */
+static void flush_libvirts(void)
+{
+	int dir = open(VT_DEFINED_DIR, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+	if (dir < 0)
+		return;
+	fsync(dir);
+	close(dir);
+}
+
 /* After a power cut between the two files, the inventory follows the newer comment. */
 int records_write(struct records *r, const char *xml, const char *libvirts)
 {
 	watch_tops(r);
+	if (libvirts && !is_same(r->xml, libvirts))
+		flush_libvirts();
 	g_autofree char *text = format_definition(r, xml, libvirts);
 	if (g_strcmp0(text, r->text) != 0 || r->inventory->generation == 0) {
 		r->inventory->generation = r->inventory->generation % INT32_MAX + 1;

@@ -150,9 +150,16 @@ static int write_records(struct records *r, const struct snapshot_revert *plan,
 	records_forget_images(r);
 	if (images_scan(r->images, fail) < 0)
 		return fail->code;
-	/* Each host must take the NVRAM, the TPM and libvirt's history from the unit. */
-	r->inventory->host = VM_SAVED_BY_NO_HOST;
 	records_follow_end(r, def);
+	for (struct inventory_disk *disk = r->inventory->disks; disk; disk = disk->next)
+		if (!disk->attached)
+			disk->outside = "";
+	/*
+	 * Each host must take the NVRAM, the TPM and libvirt's history from the unit. But a disk
+	 * that is left out of the snapshot may be on one host only.
+	 */
+	if (!inventory_outside(r->inventory))
+		r->inventory->host = VM_SAVED_BY_NO_HOST;
 	vm_spare_list(def, r->where.directory, &r->inventory->states);
 	int rc = records_write(r, plan->xml, NULL);
 	if (rc < 0)

@@ -460,7 +460,12 @@ static int write_definition(struct preparing *p)
 		snprintf(f->domain, sizeof f->domain, "%s", p->change.name);
 	g_free(p->records->definition);
 	p->records->definition = g_strdup_printf("%s/%s.xml", f->at, f->domain);
-	int rc = records_write(p->records, p->xml, NULL);
+	/* With vmtwin's comment, an older image in a person's file would count as a revert. */
+	struct vt_fail ignored;
+	g_autofree char *chosen = NULL;
+	if (!p->saved.host[0])
+		chosen = records_choose(p->records, p->xml, RECORDS_TAKEOVER_AHEAD, &ignored);
+	int rc = records_write(p->records, chosen ? chosen : p->xml, NULL);
 	return failed(p, rc, "the definition");
 }
 
