@@ -13,8 +13,9 @@ need "the VM is stopped" job "$host" stop vm1
 need "the file is edited" on "$host" sed -i 's|</uuid>|&<title>by hand</title>|' "$vm_dir/vm1.xml"
 let_run 10 # the second change comes long after that
 need "the memory is changed" virsh_on "$host" setmaxmem vm1 48M --config
-if wait_for 20 names_cause 'make it again on the host that is PRIM' >/dev/null; then
-	need "it is changed again, as status advises" virsh_on "$host" setmaxmem vm1 48M --config
-fi
+need "status tells of it" is_named 'drop this copy.*make it again on the host that is PRIM'
+need "the copy is dropped, as status advises" follow_advice "$host"
+need "the change can be made again" wait_for 30 virsh_on "$host" setmaxmem vm1 48M --config
 need "the VM starts" job "$host" start vm1
 check "it has the new memory" says 0 '<memory .*>49152<' definition "$host"
+check "... and the title from the file" says 0 '<title>by hand<' definition "$host"

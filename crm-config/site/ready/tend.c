@@ -96,7 +96,10 @@ static void introduce(virConnectPtr conn, const struct vt_unitconf *unit)
 {
 	struct vt_fail fail = {.code = 0};
 	RECORDS_AUTO struct records *r = records_of_unit(unit, unit->directory, conn);
-	if (records_lock(r, 0, &fail) >= 0 && !vm_is_half_restored(unit->directory))
+	if (records_lock(r, 0, &fail) < 0 || vm_is_half_restored(unit->directory))
+		return;
+	DEF_AUTO struct def_vm def = def_read(r->xml);
+	if (def.uuid[0] && strcmp(def.name, unit->domain) == 0)
 		records_define(r, conn, &fail);
 }
 
@@ -113,9 +116,9 @@ static void keep_records(virConnectPtr conn, virDomainPtr dom, const struct vt_u
 	if (!r->xml || (dom && !libvirts))
 		return;
 	if (records_edit_of(r, libvirts) == RECORDS_UNEDITED)
-		records_note_unedited(unit->domain, sum, r->comment.generation);
+		records_note_unedited(unit->domain, sum);
 	bool is_takeover = r->inventory->running && !records_ran_here(r) && !disabled;
-	if (!dom && !runs && disabled && r->comment.intact && is_writable_here(unit))
+	if (!dom && !runs && disabled && is_writable_here(unit))
 		introduce(conn, unit);
 	if (!dom || runs || is_takeover)
 		return;

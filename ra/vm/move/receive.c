@@ -89,7 +89,7 @@ static int check(const struct arrival *a, const char *host, struct vt_fail *fail
 /* What a move makes of libvirt's definition is no person's edit, even if no save follows. */
 static void note_definition(const struct vm *vm)
 {
-	records_note_unedited(vm->domain, records_libvirt_sum(vm->domain), 0);
+	records_note_unedited(vm->domain, records_libvirt_sum(vm->domain));
 }
 
 /* If the move fails, libvirt deletes the TPM of a domain that it did not know before. */

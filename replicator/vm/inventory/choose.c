@@ -191,11 +191,23 @@ static bool climb(const struct choosing *c, struct inventory_want *want)
  * switch. That closes the top, as QEMU's end does; only libvirt on the VM's host can tell which it
  * was. vmtwin's own merge keeps the guest paused from the switch until the save.
  */
-static bool is_written_by_job(const struct choosing *c, const struct inventory_disk *disk,
-			      const struct inventory_layer *layer, const struct image *top)
+static bool is_before_switch(const struct choosing *c, const struct inventory_disk *disk,
+			     const struct image *top)
 {
 	bool libvirt_knows = c->how.ran_here && !disk->redefined;
-	return layer->opened && (!top->closed || libvirt_knows || disk->own_job);
+	return !top->closed || libvirt_knows || disk->own_job;
+}
+
+/* `virsh blockcopy` switches to an image that is no layer of the disk. */
+static bool check_copy(const struct choosing *c, const struct inventory_disk *disk,
+		       const struct inventory_want *want)
+{
+	const struct image *top = images_get(c->images, disk->top->path);
+	const struct image *copy = images_get(c->images, disk->job);
+	if (!top || !copy || inventory_layer_in(disk, disk->job) ||
+	    is_before_switch(c, disk, top) || !is_later(copy, top))
+		return true;
+	return refuse(c, want, top->path, copy->path, NULL);
 }
 
 /*
@@ -218,11 +230,11 @@ static bool follow_switch(const struct choosing *c, const struct inventory_disk 
 		if (is_entered || (is_job && !top))
 			take(want, layer->path, layer->format);
 		else if (top && !top->empty && !layer->stamp.damaged &&
-			 !is_written_by_job(c, disk, layer, top))
+			 !(layer->opened && is_before_switch(c, disk, top)))
 			return refuse(c, want, layer->path, top->path,
 				      "but was written to after it");
 	}
-	return true;
+	return check_copy(c, disk, want);
 }
 
 /*

@@ -26,7 +26,7 @@ struct inventory_circumstances {
 /* Two images, either of which may have the newest data of a disk. */
 struct inventory_doubt {
 	const char *target;
-	const char *lower, *upper; /* upper is based on lower, or both end a branch */
+	const char *lower, *upper; /* upper is based on lower, or neither is based on the other */
 	const char *why; /* a clause to follow "LOWER is below UPPER, "; NULL for two branches */
 };
 

@@ -70,8 +70,10 @@ enum inventory_order inventory_order_of(const struct inventory *inventory, struc
 {
 	if (!comment->host[0] || comment->generation == inventory->generation)
 		return INVENTORY_IS_CURRENT;
+	if (names_new_image(inventory, images, comment))
+		return INVENTORY_IS_OLDER;
 	if (comment->generation == 0 && is_untouched(inventory, images) &&
-	    !names_new_image(inventory, images, comment))
+	    strcmp(comment->host, VM_SAVED_BY_NO_HOST) != 0)
 		return INVENTORY_MAY_BE_NEWER;
 	if (comment->generation == 0 || comment->generation > inventory->generation)
 		return INVENTORY_IS_OLDER;

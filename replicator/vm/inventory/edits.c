@@ -15,6 +15,7 @@
 #include "vm/definition/portable.h"
 
 #define NOTES_DIR VT_EVENTS_DIR "/unedited"
+#define SAVES_DIR VT_EVENTS_DIR "/saved"
 #define NOTE_TEXT 40
 
 /* ---- this host's note ------------------------------------------------------------------------ */
@@ -28,29 +29,61 @@ uint64_t records_libvirt_sum(const char *domain)
 	return vm_saved_sum(text);
 }
 
-struct note {
-	uint64_t sum;
-	unsigned generation; /* of the unit's definition at that time */
-};
-
 /* Returns false if there is no note. */
-static bool read_note(const char *domain, struct note *note)
+static bool read_note(const char *domain, uint64_t *sum)
 {
 	char text[NOTE_TEXT];
-	*note = (struct note){.sum = 0};
-	return vt_read_file(VT_WORD(NOTES_DIR "/%s", domain), text, sizeof text, NULL) == 0 &&
-	       sscanf(text, "%" SCNx64 " %u", &note->sum, &note->generation) >= 1;
+	if (vt_read_file(VT_WORD(NOTES_DIR "/%s", domain), text, sizeof text, NULL) != 0)
+		return false;
+	*sum = g_ascii_strtoull(text, NULL, 16);
+	return true;
 }
 
 /* Without a note, an edit on a host that has never had the VM is only found at the next start. */
-void records_note_unedited(const char *domain, uint64_t sum, unsigned generation)
+void records_note_unedited(const char *domain, uint64_t sum)
 {
-	struct note old;
-	if (read_note(domain, &old) && old.sum == sum && old.generation == generation)
+	uint64_t noted;
+	if (read_note(domain, &noted) && noted == sum)
 		return;
 	vt_events_dir_make();
 	mkdir(NOTES_DIR, 0700);
-	vt_put_file(NOTES_DIR, domain, VT_WORD("%016" PRIx64 " %u\n", sum, generation), 0600);
+	vt_put_file(NOTES_DIR, domain, VT_WORD("%016" PRIx64 "\n", sum), 0600);
+}
+
+/* The last definition that the unit has taken from this host's libvirt. */
+struct last_save {
+	uint64_t sum;
+	unsigned generation;
+};
+
+static struct last_save read_last_save(const char *domain)
+{
+	char text[NOTE_TEXT];
+	struct last_save save;
+	if (vt_read_file(VT_WORD(SAVES_DIR "/%s", domain), text, sizeof text, NULL) != 0 ||
+	    sscanf(text, "%" SCNx64 " %u", &save.sum, &save.generation) != 2)
+		return (struct last_save){.sum = 0};
+	return save;
+}
+
+void records_note_saved(const struct records *r)
+{
+	DEF_AUTO struct def_vm def = def_read(r->xml);
+	const struct last_save old = read_last_save(def.name);
+	if ((old.sum == r->comment.sum && old.generation <= r->comment.generation) ||
+	    records_libvirt_sum(def.name) == 0)
+		return;
+	vt_events_dir_make();
+	mkdir(SAVES_DIR, 0700);
+	vt_put_file(SAVES_DIR, def.name,
+		    VT_WORD("%016" PRIx64 " %u\n", r->comment.sum, r->comment.generation), 0600);
+}
+
+/* A person may have copied the unit's files back, with both records. */
+static bool was_saved_later(const struct records *r, const char *domain, const char *libvirts)
+{
+	const struct last_save save = read_last_save(domain);
+	return save.generation > r->comment.generation && vm_saved_had_sum(libvirts, save.sum);
 }
 
 /* ---- whose definition counts ----------------------------------------------------------------- */
@@ -86,15 +119,14 @@ enum records_edit records_edit_of(const struct records *r, const char *libvirts)
 	DEF_AUTO struct def_vm theirs = def_read(libvirts);
 	if (!theirs.valid || strcmp(ours.uuid, theirs.uuid) != 0)
 		return RECORDS_UNEDITED; /* it is another VM of the same name */
-	struct note note;
-	bool has_note = read_note(theirs.name, &note);
-	bool is_noted = has_note && note.sum == records_libvirt_sum(theirs.name);
-	/* A note from before the last save says nothing if that was a save from this libvirt. */
-	if (is_noted && (!here || note.generation >= comment->generation))
+	if (here && was_saved_later(r, theirs.name, libvirts))
 		return RECORDS_UNEDITED;
+	uint64_t noted;
+	bool has_note = read_note(theirs.name, &noted);
+	/* A note may be older than the last save from this host's libvirt. */
 	if (here && comment->intact && !lacks_image(r, &theirs))
 		return RECORDS_EDITED;
-	if (is_noted || (!has_note && !was_here))
+	if (has_note ? noted == records_libvirt_sum(theirs.name) : !was_here)
 		return RECORDS_UNEDITED;
 	return RECORDS_EDITED_ASIDE;
 }
@@ -130,6 +162,18 @@ static const char *usable_truth(const struct records *r, const char *libvirts)
 	return records_ran_here(r) ? libvirts : NULL;
 }
 
+/* A disk that a person has removed while the VM was off no longer ties the VM to this host. */
+static void forget_removed_disks(const struct records *r)
+{
+	for (struct inventory_disk *disk = r->inventory->disks; disk; disk = disk->next) {
+		const struct inventory_want *want = r->wants;
+		while (want && !inventory_layer_in(disk, want->image))
+			want = want->next;
+		if (!want)
+			disk->outside = "";
+	}
+}
+
 int records_settle(struct records *r, const char *libvirts, enum records_occasion occasion)
 {
 	struct vt_fail ignored;
@@ -139,6 +183,8 @@ int records_settle(struct records *r, const char *libvirts, enum records_occasio
 	bool waits = records_edit_of(r, libvirts) == RECORDS_EDITED_ASIDE;
 	/* The next start refuses what is unclear, and says why. */
 	g_autofree char *chosen = records_choose(r, xml, occasion, &ignored);
+	if (chosen && xml == libvirts && !r->inventory->running && records_ran_here(r))
+		forget_removed_disks(r);
 	if (chosen && may_follow_end(r)) {
 		DEF_AUTO struct def_vm def = def_read(chosen);
 		records_follow_end(r, &def);
@@ -149,9 +195,17 @@ int records_settle(struct records *r, const char *libvirts, enum records_occasio
 int records_define(struct records *r, virConnectPtr conn, struct vt_fail *fail)
 {
 	const unsigned flags = VIR_DOMAIN_XML_INACTIVE | VIR_DOMAIN_XML_SECURE;
-	if (!r->comment.intact || r->doubt.code != 0)
-		return 0;
-	virDomainPtr defined = virDomainDefineXML(conn, r->xml);
+	if (records_check_definition(r, fail) < 0)
+		return fail->code;
+	/* With vmtwin's comment, an older image in a person's file would count as a revert. */
+	g_autofree char *xml = NULL;
+	if (r->comment.intact)
+		xml = g_strdup(r->xml);
+	else
+		xml = records_choose(r, r->xml, RECORDS_START, fail);
+	if (!xml)
+		return fail->code;
+	virDomainPtr defined = virDomainDefineXML(conn, xml);
 	if (!defined)
 		return vt_fail(fail, -EIO, "libvirt does not accept %s: %s", r->definition,
 			       virGetLastErrorMessage());

@@ -24,9 +24,10 @@ const char *records_truth(const struct records *r, const char *libvirts);
 
 /* Returns the checksum of libvirt's file for the domain. Ask for it before the definition. */
 uint64_t records_libvirt_sum(const char *domain);
-/* Notes that the file with this checksum has no edit that the unit's definition of this generation
- * lacks. */
-void records_note_unedited(const char *domain, uint64_t sum, unsigned generation);
+/* Notes that the file with this checksum has no edit that the unit lacks. */
+void records_note_unedited(const char *domain, uint64_t sum);
+/* Notes that the records' definition is the one that this host's libvirt has. */
+void records_note_saved(const struct records *r);
 
 /*
  * Returns true if records_settle() has work: the VM is off, but the inventory does not say so yet,
@@ -41,7 +42,7 @@ bool records_are_unsettled(const struct records *r, const char *libvirts);
 int records_settle(struct records *r, const char *libvirts, enum records_occasion occasion);
 /*
  * Gives the locked records' definition to this host's libvirt, so that a person edits the
- * right one. The VM must be off. A file that a person wrote waits for the next start.
+ * right one. The VM must be off.
  * Returns 0, or a negative errno with the reason in fail.
  */
 int records_define(struct records *r, virConnectPtr conn, struct vt_fail *fail);

@@ -77,8 +77,8 @@ static int choose(struct records *r, enum records_occasion occasion, struct vt_f
 	const char *what =
 	    VT_WORD("it is unclear which image of disk %s has the right data", d->target);
 	if (!d->why)
-		return vt_fail(fail, -EUCLEAN, "%s: %s and %s have a base in common", what,
-			       d->lower, d->upper);
+		return vt_fail(fail, -EUCLEAN, "%s: the guest may have written to %s or to %s",
+			       what, d->lower, d->upper);
 	return vt_fail(fail, -EUCLEAN, "%s: %s is below %s, %s", what, d->lower, d->upper, d->why);
 }
 

@@ -19,6 +19,7 @@
 #include "vm/inventory/follow.h"
 #include "vm/inventory/json.h"
 #include "vm/running/live.h"
+#include "vm/inventory/edits.h"
 
 /* ---- reading --------------------------------------------------------------------------------- */
 
@@ -402,7 +403,7 @@ static void watch_tops(const struct records *r)
 {
 	for (const struct inventory_disk *disk = r->inventory->disks; disk; disk = disk->next)
 		for (const struct inventory_layer *layer = disk->top; layer; layer = layer->below)
-			if (layer->opened)
+			if (layer->opened || disk->job[0])
 				images_watch(r->images, disk->top->path);
 }
 
@@ -430,6 +431,7 @@ int records_write(struct records *r, const char *xml, const char *libvirts)
 	}
 	if (!text)
 		return -ENOMEM;
+	bool is_libvirts = is_same(xml, libvirts);
 	int written = write_definition(r, xml, text);
 	if (written < 0)
 		return written;
@@ -443,5 +445,7 @@ int records_write(struct records *r, const char *xml, const char *libvirts)
 		return rc;
 	g_free(r->inventory_text);
 	r->inventory_text = g_steal_pointer(&json);
+	if (written && is_libvirts)
+		records_note_saved(r);
 	return written;
 }
