@@ -7,6 +7,7 @@
  *
  * With VT_STEP_SEEN, each rename is a step too, and the job is interrupted at the first step that
  * the file of this name does not list yet, and that has the text VT_STEP_WITH in its name.
+ * With VT_STEP_AFTER, no step counts before the first one that has this text.
  * With VT_STEP_FINE, so are the calls of libvirt that change a VM, and replaced or deleted files.
  */
 #include <dlfcn.h>
@@ -29,6 +30,7 @@
 static struct job {
 	pid_t pid;
 	long steps;
+	bool is_after;
 	char last[512];
 } * job;
 
@@ -83,7 +85,10 @@ static bool take(const char *step)
 	if (!job || !number || !file || only_looks(step) || strcmp(step, job->last) == 0)
 		return false;
 	snprintf(job->last, sizeof job->last, "%s", step);
-	const char *seen = getenv("VT_STEP_SEEN");
+	const char *seen = getenv("VT_STEP_SEEN"), *after = getenv("VT_STEP_AFTER");
+	job->is_after |= !after || strstr(step, after);
+	if (!job->is_after)
+		return false;
 	if (seen && (job->steps != 0 || !is_new(seen, step)))
 		return false;
 	job->steps++;

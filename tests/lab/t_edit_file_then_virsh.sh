@@ -14,7 +14,7 @@ need "the file is edited" on "$host" sed -i 's|</uuid>|&<title>by hand</title>|'
 let_run 10 # the second change comes long after that
 need "the memory is changed" virsh_on "$host" setmaxmem vm1 48M --config
 need "status tells of it" is_named 'drop this copy.*make it again on the host that is PRIM'
-need "the copy is dropped, as status advises" follow_advice "$host"
+need "the copy is dropped, as status advises" on "$host" bash -c "$(job "$host" status vm1 | grep -oPm1 'run `\Kvirsh undefine[^`]+')"
 need "the change can be made again" wait_for 30 virsh_on "$host" setmaxmem vm1 48M --config
 need "the VM starts" job "$host" start vm1
 check "it has the new memory" says 0 '<memory .*>49152<' definition "$host"

@@ -11,9 +11,7 @@
 host=$(vm_host) reads=$(founds)
 need "a snapshot" job "$host" snapshot vm1
 need "the guest writes" goes_on 10
-need "the deletion is killed before the switch" interrupt_job "$host" "BlockJobAbort vda" kill snapshot vm1 --delete
-need "the agent has saved" let_run 3
-need "the power fails in the second run" interrupt_job "$host" "renameat .inventory.json" "$host" snapshot vm1 --delete
+VT_STEP_AFTER="BlockJobAbort vda" need "the power fails after the switch" interrupt_job "$host" "renameat .inventory.json" "$host" snapshot vm1 --delete
 need "the VM is taken over" read_back $((reads + 1)) 300
 need "... on the base" disk_is "$(vm_host)" "$vm_dir/vm1.qcow2"
 need "the mirror is whole again" becomes_mirrored

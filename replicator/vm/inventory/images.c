@@ -73,7 +73,7 @@ static bool has_writer_state(const char *file, const char *state)
 	       strcmp(value, state) == 0;
 }
 
-/* If this fails, the overlay counts as open. */
+/* If this fails, the image counts as open. */
 void images_watch(const struct images *images, const char *path)
 {
 	const struct vt_layer file = vt_layers_locate(*images->where, path);
@@ -96,6 +96,7 @@ static struct image *read_image(struct images *images, const char *path, const c
 		return NULL;
 	struct image *image = images_add(images, path, NULL);
 	image->stamp = images_stamp((uint64_t)st.st_size, st.st_mtim);
+	image->closed = has_writer_state(file, VT_WRITER_CLOSED);
 	if (fd < 0 || vt_image_names(fd, &head, &names) <= 0)
 		return image;
 	image->stamp.damaged = head.dirty || head.corrupt;
@@ -105,7 +106,6 @@ static struct image *read_image(struct images *images, const char *path, const c
 	image->base = g_strdup(vt_layers_locate(*images->where, base).path);
 	image->base_format = g_strdup(names.backing_format);
 	image->empty = vt_image_is_empty(fd);
-	image->closed = has_writer_state(file, VT_WRITER_CLOSED);
 	return image;
 }
 

@@ -27,7 +27,7 @@ struct image {
 	struct image_stamp stamp;
 	bool empty;	/* an overlay that has no data of its own */
 	bool data_file; /* its data is in yet another file */
-	bool closed;	/* an overlay that QEMU has closed since images_watch() */
+	bool closed;	/* QEMU has closed it since images_watch() */
 };
 
 struct images {
@@ -50,7 +50,7 @@ int images_scan(struct images *images, struct vt_fail *fail);
 /* Adds an image as if it had been read, and returns it. base may be NULL. */
 struct image *images_add(struct images *images, const char *path, const char *base);
 
-/* Has the mount record when QEMU closes this overlay. The other host then knows that too. */
+/* Has the mount record when QEMU closes this image. The other host then knows that too. */
 void images_watch(const struct images *images, const char *path);
 
 /* Returns true if `lower` is a direct or indirect backing file of `upper`. */

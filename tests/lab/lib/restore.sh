@@ -54,7 +54,8 @@ interrupt_job() { # ON WITH kill|move|HOST WORD...
 	rm -f "$world/step"
 	cp "$build/lab-tools/step.so" "$world/"
 	on "$1" timeout 900 env LD_PRELOAD=/run/world/step.so VT_STEP=1 VT_STEP_FILE=/run/world/step VT_STEP_SEEN=/run/world/steps \
-		"VT_STEP_WITH=$2" $kill ${VT_STEP_FINE:+VT_STEP_FINE=1} vmtwin "${@:4}" >"$world/said" 2>&1 </dev/null &
+		"VT_STEP_WITH=$2" $kill ${VT_STEP_FINE:+VT_STEP_FINE=1} ${VT_STEP_AFTER:+"VT_STEP_AFTER=$VT_STEP_AFTER"} \
+		vmtwin "${@:4}" >"$world/said" 2>&1 </dev/null &
 	pid=$!
 	wait_for 900 eval "[ -s '$world/step' ] || ! kill -0 $pid 2>/dev/null"
 	step=$(sed "s|/var/lib/libvirt/images/||g; s|/usr/s\?bin/||" "$world/step" 2>/dev/null | cut -c1-90)
