@@ -244,7 +244,9 @@ static bool follow_switch(const struct choosing *c, const struct inventory_disk 
 static bool rests_on_old_base(const struct choosing *c, const struct inventory_layer *layer)
 {
 	const struct image *image = images_get(c->images, layer->path);
-	const struct image *base = layer->below ? images_get(c->images, layer->below->path) : NULL;
+	const struct image *base = NULL;
+	if (layer->below)
+		base = images_get(c->images, layer->below->path);
 	return image && !image->empty &&
 	       (!inventory_has_changed(layer, c->images) || (base && is_later(base, image)));
 }

@@ -164,7 +164,9 @@ bool inventory_has_snapshot(const struct inventory *inventory, const struct inve
 /* tar keeps only whole seconds. */
 static bool has_its_time(const struct inventory_layer *layer, struct images *images)
 {
-	const struct image *image = has_stamp(layer) ? images_get(images, layer->path) : NULL;
+	if (!has_stamp(layer))
+		return false;
+	const struct image *image = images_get(images, layer->path);
 	return image && image->stamp.bytes == layer->stamp.bytes &&
 	       image->stamp.written_ns / NS_PER_S == layer->stamp.written_ns / NS_PER_S;
 }
