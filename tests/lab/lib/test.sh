@@ -232,6 +232,7 @@ stores_equal() {
 images_are_sound() { # AFTERWARDS, as the topic declares it. If that is empty, each host must have an image.
 	local host said
 	for host in host1 host2; do
+		[ "$(stat -c %s "$lab_dir/hosts/$host/disk")" != 0 ] || continue # The topic has destroyed it.
 		said=$(lab autopsy "$lab_name" "$host" "$test_home/check-images") || { echo "$host: $said"; return 1; }
 		[ -n "$1$said" ] || { echo "$host has no image"; return 1; }
 	done
