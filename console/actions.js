@@ -26,7 +26,6 @@ import { date } from "./words.js";
  * @property {boolean} [grave] the subject's name must be typed
  * @property {string} [download] the name of the file that takes its output
  * @property {number} [alsoDone] an exit code besides 0 that is no failure
- * @property {boolean} [lasts] it goes on without this page
  * @property {boolean} [disabled]
  * @property {string} [detail] tells it from other actions with the same label and subject
  */
@@ -77,7 +76,7 @@ export function standby({ host, standby: idle }) {
 /** @param {State} state @returns {Action} */
 export function update({ update: begun }) {
 	return {
-		label: begun?.stuck ? "Go on" : "Update", subject: "both hosts", disabled: begun && !begun.stuck, lasts: true,
+		label: begun?.stuck ? "Go on" : "Update", subject: "both hosts", disabled: begun && !begun.stuck,
 		text: "One host after the other installs its updates, and reboots if it must. The VMs move live. Any trouble stops the update.",
 		consult: () => ["update", "--dry-run"],
 		argv: () => ["update", "--yes"],

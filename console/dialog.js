@@ -8,6 +8,9 @@ import { commandLine } from "./words.js";
 /** @typedef {import("./jobs.js").Job} Job */
 /** @typedef {{ action: Action, values: string[], typed: string }} Question */
 
+// All other commands go on without this page.
+const NEED_PAGE = ["backup", "drill", "verify", "support", "on"];
+
 const element = /** @type {HTMLDialogElement} */ (document.querySelector("dialog"));
 /** @type {Question | Job | null} */
 let shown = null;
@@ -105,7 +108,7 @@ function jobReport(job) {
 		h("div.title", {}, h("h2", { id: "dialog-title" }, job.title), h("span", { id: "result", role: "status" }, jobBadge(job))),
 		command(job.argv),
 		h("div.scroll", { tabindex: 0, role: "log", "aria-label": "Output" }, h("pre", {}, job.output.trimEnd() || "…")),
-		h("p.note", {}, job.state === "running" && !job.lasts ? "It goes on if you close this, but not if you log out or reload." : ""),
+		h("p.note", {}, job.state === "running" && NEED_PAGE.includes(job.argv[0]) ? "It goes on if you close this, but not if you log out or reload." : ""),
 		h("div.buttons", {}, closeButton("Close", true)));
 }
 

@@ -9,7 +9,6 @@ const REFRESH_MS = 10000;
  * @property {string} title
  * @property {string[]} argv
  * @property {string} output
- * @property {boolean} [lasts]
  * @property {"running" | "done" | "failed"} state
  */
 
@@ -44,9 +43,9 @@ function stream(job) {
 }
 
 /** @param {string} title @param {string[]} argv @param {import("./actions.js").Action} action */
-export function startJob(title, argv, { download: file, alsoDone, lasts }) {
+export function startJob(title, argv, { download: file, alsoDone }) {
 	/** @type {Job} */
-	const job = { title, argv, lasts, output: "", state: "running" };
+	const job = { title, argv, output: "", state: "running" };
 	jobs.add(job);
 	(file ? download(job, file) : stream(job)).then(() => {
 		job.state = "done";

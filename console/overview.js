@@ -3,6 +3,7 @@
 import { button, protect, standby, update } from "./actions.js";
 import { backupCell, backupHint, siteHasBackups } from "./backups.js";
 import { badge, card, h, prose } from "./dom.js";
+import { jobNote } from "./job_note.js";
 import { banner, causeOf, eventList, isHeld, liveNote, mirrorBadge, progressOf, staleBanner, verdictOf, vmWords } from "./parts.js";
 import { byHost, isParked, primaryOf, site } from "./site.js";
 import { snapshotNote } from "./snapshot.js";
@@ -58,6 +59,9 @@ function siteBanner(state) {
 	const held = active.filter(isHeld);
 	if (held.length > 0)
 		return banner("red", `${some(held.length, "VM")} cannot write`, why);
+	const busy = active.filter(unit => unit.job && unit.vm.state === "off");
+	if (busy.length > 0)
+		return banner("orange", `${some(busy.length, "VM")} off for a job`, [`The job of ${names(busy)} is not finished.${rest}`]);
 	const idle = state.hosts.filter(host => host.standby).map(host => ` ${host.host} is in standby.`).join("");
 	if (unsafe.length > 0)
 		return banner(unsafe.some(unit => unit.health.colour === "red" && !unit.planned) ? "red" : "orange", "Not safe",
@@ -168,7 +172,7 @@ function unitRow(unit, withBackups) {
 		byHost(unit.hosts).map(mirror => h("td.mirror", {}, h("span.narrow.note", { "aria-hidden": "true" }, mirror.host), mirrorBadge(mirror))),
 		h("td.verdict", {}, badge(colour, word)),
 		withBackups && backupCell(unit),
-		h("td.why", {}, h("p", {}, why), progressOf(unit), snapshotNote(unit)));
+		h("td.why", {}, h("p", {}, why), jobNote(unit), progressOf(unit), snapshotNote(unit)));
 }
 
 /** @param {State} state */

@@ -53,6 +53,8 @@ export function verdictOf(unit) {
 		return { colour: "unknown", word: "Stopped" };
 	if (unit.vm.colour === "red")
 		return { colour: "red", word: "Down" };
+	if (unit.job && unit.vm.state === "off")
+		return { colour: "orange", word: "Off for a job" };
 	if (unit.hosts.some(mirror => mirror.figures?.fork))
 		return { colour: "red", word: "Fork" };
 	if (unit.vm.state === "?" || (unit.copies < 2 && !primaryOf(unit) && unit.hosts[1].colour === "unknown"))

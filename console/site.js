@@ -36,7 +36,7 @@ export function primaryOf(unit) {
 
 /** Off on purpose, with nothing else wrong. @param {Unit} unit */
 export function isParked(unit) {
-	return unit.vm.state === "off" && unit.vm.colour === "orange" && unit.hosts.every(mirror => mirror.colour === "green");
+	return !unit.job && unit.vm.state === "off" && unit.vm.colour === "orange" && unit.hosts.every(mirror => mirror.colour === "green");
 }
 
 /** In the same order on both hosts. @template {{ host: string }} T @param {T[]} items */

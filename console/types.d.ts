@@ -79,6 +79,14 @@ interface Snapshot {
 	old: boolean;
 }
 
+interface UnitJob {
+	state: "running" | "interrupted";
+	host: string | null;
+	command: string;
+	undo: string | null;
+	text: string;
+}
+
 interface Unit {
 	unit: string;
 	domain: string | null;
@@ -89,6 +97,7 @@ interface Unit {
 	health: Finding;
 	backups?: Backups;
 	snapshot?: Snapshot;
+	job?: UnitJob;
 	copies: number;
 	planned: boolean;
 	last_verify: number | null;

@@ -8,6 +8,7 @@ import { outputOf } from "./jobs.js";
 import { adviceWords, banner, causeOf, eventList, liveNote, mirrorBadge, progressOf, staleBanner, verdictOf, vmWords } from "./parts.js";
 import { settingsCard } from "./settings.js";
 import { byHost, primaryOf, site } from "./site.js";
+import { jobNote } from "./job_note.js";
 import { snapshotCard } from "./snapshot.js";
 import { bytes, capital, clock, date, some } from "./words.js";
 
@@ -116,6 +117,7 @@ export function unitPage(state, name) {
 		back,
 		title,
 		staleBanner() || banner(colour, word, [`${vmWords(unit)}. `, ...causeOf(unit), ...further]),
+		h("div", {}, jobNote(unit)),
 		h("div.buttons", {}, everyday(unit).map(button), !unit.backups && button(drill(unit)), consoleLink(unit)),
 		h("div", { hidden: !decision }, decision),
 		h("div.columns", {}, mirrorCard(unit), chartCard(unit), snapshotCard(unit), settingsCard(unit, state),

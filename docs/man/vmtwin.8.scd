@@ -42,7 +42,8 @@ vmtwin - create and manage virtual machines that are mirrored between two hosts
 *vmtwin alert* --test++
 *vmtwin on* _HOST_ _COMMAND_ _UNIT_ [--yes|--verbose]++
 *vmtwin explain* _UNIT_ [--verbose] [--json]++
-*vmtwin log* _UNIT_ [-n _LINES_] [-f] [--local] [--json]++
+*vmtwin follow* [_UNIT_]++
+*vmtwin log* [_UNIT_] [-n _LINES_] [-f] [--local] [--json]++
 *vmtwin move* _UNIT_ [_HOST_] [--live | --restart | --cancel]++
 *vmtwin mode* _UNIT_ sync|semi|flush|async++
 *vmtwin verify* _UNIT_ [--repair] [--json]++
@@ -108,9 +109,17 @@ Where a command takes an existing _UNIT_, the name of its VM is accepted too. If
 # JOBS
 
 Each of these commands does a whole job and waits until it is done. You can type it on either host. They show progress as a bar on a terminal,
-and as lines in a pipe. If one was interrupted, run it again: it first waits for a step that is still running. A job that needs the other host
-changes nothing if that host is unreachable. /usr/share/doc/vmtwin/docs/guide/OPERATIONS.md has
-examples.
+and as lines in a pipe. A job that needs the other host changes nothing if that host is unreachable.
+/usr/share/doc/vmtwin/docs/guide/OPERATIONS.md has examples.
+
+A job runs in a process of its own, so it goes on without its terminal. Ctrl-C cancels it while that is safe. Later Ctrl-C ends only the command
+that shows it. If a job was killed, *status* names the command that finishes it, and any command that takes it back. A minute later vmtwin
+finishes these by itself, and tries again every ten minutes: a restart, the deletion of a snapshot, an addition, import or repair of disks, and a
+revert or restore that has begun to replace files.
+
+*follow* [_UNIT_]
+	Shows the output of the unit's job from its beginning, on whichever host it runs, and exits with the job's exit code. If no job runs, it
+	shows the last one since the host's boot. Without _UNIT_ it shows a *standby*.
 
 *protect* _VM_
 	Checks whether both hosts could run the VM, and whether the cluster would be safe. If not, it says why and changes nothing.
@@ -120,7 +129,7 @@ examples.
 
 	If *adopt* would have to copy files, *protect* first checks that both hosts have room. It then copies them before the shutdown, while the VM
 	runs. If the VM writes to a copied disk, it switches to the copy. Such a disk is copied after the shutdown only if a live copy would lose
-	snapshots, checkpoints or encryption, or would take much more space. If the command is interrupted, it says whether the VM is off.
+	snapshots, checkpoints or encryption, or would take much more space.
 
 	*--all*
 		Protects every VM of this host, one after the other, and then prints a summary. If one VM fails, the command continues with the others.
@@ -134,13 +143,13 @@ examples.
 *unprotect* _UNIT_
 	Does what *vmtwin-config remove* does, then *release* on the host with the newest copy and *destroy* on the other one. The VM is
 	off afterwards. No file of the VM is deleted; the command prints how to delete the outdated copy. It is refused while a restore
-	or revert is half done, and while the VM has a snapshot. If the VM is already out of the cluster, type it on the host that ran the VM last.
+	or revert is half done, while the VM has a snapshot, during a fork, and while another unit starts after this one.
 
 *delete* _UNIT_
 	Shuts the VM down, takes it out of the cluster, and deletes on both hosts: the unit's store with all files of the VM, the branches
 	that *discard-fork* has kept, libvirt's definition with NVRAM and TPM, and the unit's file. Backups, the unit's log and images
 	outside of the unit stay. The command first shows what it will delete. It then asks you to type the unit's name, unless *--yes* is given. It
-	is refused if a host is away, or if another VM of libvirt on either host needs one of the files.
+	is refused if a host is away, if another VM of libvirt on either host needs one of the files, or if another unit starts after this one.
 
 *start*, *stop*, *restart* _UNIT_
 	Set the *target-role* of the VM's resource, and wait. *start* also clears the VM's earlier failures. If nothing has changed for
@@ -149,7 +158,8 @@ examples.
 	start*, *start* takes it over without a restart, and *stop* shuts it down.
 
 	*stop* and *restart* are refused if the stop would lose data. That is the case if a file of the VM was deleted or replaced while QEMU has it
-	open. *restart* is also refused if the host lacks something that the VM needs, if a trial start fails, or if the host cannot be asked.
+	open. They are refused too while libvirt does not answer, because the guest could not be shut down.
+	*restart* is also refused if the host lacks something that the VM needs, if a trial start fails, or if the host cannot be asked.
 
 	*--force*
 		Skip these checks. If another command refuses for these reasons, run *stop --force* before it.
@@ -197,7 +207,7 @@ examples.
 *import-disk* _UNIT_ _DISK_
 	Copies the disk, such as vdb, into the unit's directory while the VM runs, switches the VM to the copy, and enters it in the
 	definition with the settings of *tune-disks*. If the disk is an overlay on one of the unit's images, only the overlay is copied.
-	No existing image is changed or deleted. After Ctrl-C QEMU goes on copying, and the same command finishes the job. It is refused
+	No existing image is changed or deleted. It is refused
 	while another block job runs on the disk, and for an image with internal snapshots. The running VM keeps the disk's old settings
 	until *vmtwin restart*.
 
@@ -268,8 +278,8 @@ examples.
 *restore* _UNIT_ [_POINT_]
 	Restores the newest backup, or the backup whose name or time is _POINT_. The backup is fetched and checked while the VM runs. Then the VM is
 	shut down, and its files are moved to unused/before-restore-_TIME_ in its directory. The VM is started from the backup's files. A VM that was
-	stopped stays off. Both hosts need room for the backup. The command asks for the unit's name. If it is interrupted after the fetch, no host
-	starts the VM until the same command has finished the job.
+	stopped stays off. Both hosts need room for the backup. The command asks for the unit's name. If it is interrupted while it
+	replaces the files, no host starts the VM until the job is finished.
 
 	If the pair has no such unit, the VM is made with its old name, UUID and MAC addresses, protected with default settings, and started.
 	/usr/share/doc/vmtwin/docs/guide/RESTORE.md has examples.
@@ -464,7 +474,9 @@ examples.
 	On a terminal, or if *COLUMNS* is set, notes that do not fit into their row follow it on lines of their own. In a pipe or a file each
 	row is one line.
 
-	Below the table it shows each unit's last good backup and last drill, and a backup, restore or drill that runs on either host. They
+	A job that runs or is half done has a line below the table.
+
+	Below the table it also shows each unit's last good backup and last drill, and a backup, restore or drill that runs on either host. They
 	change neither a colour nor the exit code.
 
 	During a resynchronisation the line of the host that receives it shows how much of the data has been compared, the rate of the last
@@ -520,8 +532,9 @@ examples.
 		Also shows the rule that decides, the facts behind it (such as eras, token and quorum), and how long a move takes. Output into a pipe or
 		a file always includes these. On a terminal, the rule and the facts are also shown without this option if vmtwind does not answer.
 
-*log* _UNIT_
-	Prints what happened to the unit and its VM on both hosts: starts, stops, crashes and restarts with their reasons, each change of
+*log* [_UNIT_]
+	Without _UNIT_, prints the beginning and end of each job. Otherwise it
+	prints what happened to the unit and its VM on both hosts: starts, stops, crashes and restarts with their reasons, each change of
 	readiness, and after a failover whether anything was lost. Each line has its time in UTC and its host. The order is by time, so the
 	hosts' clocks should agree. It prints the last 50 lines, or the number given with *-n*. At most 256 KiB are fetched from the other
 	host. With *-f* it waits for new lines. If the other host does not answer, the command says so and prints this host's lines.
@@ -897,7 +910,7 @@ missed. If it did, a fork is reported.
 	The unit file, see *vmtwin-unit*(5).
 
 /var/log/vmtwin/_UNIT_.log
-	The unit's log, as *vmtwin log* prints it. logrotate starts a new one after 4 MiB and keeps five: /etc/logrotate.d/vmtwin.
+	The unit's log, as *vmtwin log* prints it; JOBS.log is that of all jobs. logrotate starts a new one after 4 MiB and keeps five: /etc/logrotate.d/vmtwin.
 
 _PARENT_/.vmtwin/_UNIT_/
 	The store, beside the VM's directory.

@@ -34,7 +34,9 @@ COMMAND(status, "status", GROUP_INSPECT, "[UNIT]", "json|j watch|w nagios",
 	"show the state of all units, or of one, on both hosts", .runs_if_wrong = true)
 COMMAND(explain, "explain", GROUP_INSPECT, "UNIT", "json verbose",
 	"why the unit is in its state on this host, and what it waits for")
-COMMAND(log, "log", GROUP_INSPECT, "UNIT", "lines|n=NUMBER follow|f json local",
+COMMAND(follow, "follow", GROUP_INSPECT, "[UNIT]", "",
+	"show the output of a job again, and wait for its end", .root = true, .relayed = true)
+COMMAND(log, "log", GROUP_INSPECT, "[UNIT]", "lines|n=NUMBER follow|f json local",
 	"what happened to the unit on both hosts, when and why")
 COMMAND(metrics, "metrics", GROUP_INSPECT, "", "output=FILE",
 	"print this host's metrics for Prometheus")
@@ -48,7 +50,7 @@ COMMAND(start, "start", GROUP_VMS, "UNIT", "",
 COMMAND(stop, "stop", GROUP_VMS, "UNIT", "force",
 	"shut a VM down, and keep it off", .root = true)
 COMMAND(restart, "restart", GROUP_VMS, "UNIT", "force",
-	"shut a VM down and start it again", .root = true)
+	"shut a VM down and start it again", .root = true, .relayed = true)
 COMMAND(move, "move", GROUP_VMS, "UNIT [HOST]", "live restart cancel",
 	"move the VM to the other host, live if it can")
 COMMAND(set, "set", GROUP_VMS, "UNIT [SETTING...]", "dry-run restart",
@@ -153,6 +155,9 @@ COMMAND(delete_here, "delete-here", NULL, "UNIT", "dry-run yes",
 	NULL, .root = true, .relayed = true)
 COMMAND(peer_archive, "peer-archive", NULL, "UNIT", "",
 	NULL, .root = true, .relayed = true)
+/* For vmtwin-ready. */
+COMMAND(finish, "finish", NULL, "UNIT", "",
+	NULL, .root = true)
 /* clang-format on */
 #undef COMMAND
 #undef ELSEWHERE

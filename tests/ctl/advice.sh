@@ -353,7 +353,7 @@ advice_of_explain() {
 	advised monitoring/status/table.c 'vmtwin update' 1 # it is not confirmed; the machines' topic update goes on with it
 	crm_attribute --node h1 --name vmtwin_update --delete
 	status_of PRIM SECOND
-	says "$vmtwin" log
+	says "$vmtwin" explain
 	advised base/command.c 'vmtwin %s --help'
 	says "$vmtwin" log a b
 	advised base/command.c 'vmtwin %s --help'

@@ -45,7 +45,7 @@ test_usage() {
 	expect 64 "needs a value" "$vmtwin" create vm1 --port
 	expect 64 "takes no value" "$vmtwin" status --json=1
 	expect 64 "which unit?" "$vmtwin" create --directory /x
-	expect 64 "which unit?" "$vmtwin" log
+	expect 64 "which unit?" "$vmtwin" explain
 	expect 64 "one unit at a time" "$vmtwin" status a b
 	expect 64 "is not a unit's name" "$vmtwin" log ../../etc/passwd
 	expect 64 "is not a unit's name" "$vmtwin" status UPPER

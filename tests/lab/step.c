@@ -8,10 +8,13 @@
  * With VT_STEP_SEEN, each rename is a step too, and the job is interrupted at the first step that
  * the file of this name does not list yet, and that has the text VT_STEP_WITH in its name.
  * With VT_STEP_AFTER, no step counts before the first one that has this text.
+ * With VT_STEP_PHASE, a step counts only while the job has a record with that phase.
  * With VT_STEP_FINE, so are the calls of libvirt that change a VM, and replaced or deleted files.
  */
 #include <dlfcn.h>
 #include <errno.h>
+#include <glob.h>
+#include <pthread.h>
 #include <signal.h>
 #include <stdbool.h>
 #include <stdint.h>
@@ -43,12 +46,24 @@ __attribute__((constructor)) static void begin(void)
 	job->pid = getpid();
 }
 
+/* A job goes on in a process of its own, which takes this name. */
+int pthread_setname_np(pthread_t thread, const char *name)
+{
+	int (*real)(pthread_t, const char *);
+	*(void **)&real = dlsym(RTLD_NEXT, "pthread_setname_np");
+	if (job && strcmp(name, "vmtwin-job") == 0)
+		job->pid = getpid();
+	return real(thread, name);
+}
+
 static bool only_looks(const char *step)
 {
-	static const char *const words[] = {"crm_mon ",	     " --query ",   " status ",	   " list ",
-					    " uri ",	     " --dry-run ", " --wait ",	   " file ",
-					    " lacks ",	     " copy ",	    " has-files ", " try-",
-					    "crm_simulate ", "crm_verify ", "crm_diff ",   " room ",
+	static const char *const words[] = {"crm_mon ",	   " --query ", " status ",
+					    " list ",	   " uri ",	" --dry-run ",
+					    " --wait ",	   " file ",	" lacks ",
+					    " history ",   " record ",	" users ",
+					    " last-job ",  " try-",	"crm_simulate ",
+					    "crm_verify ", "crm_diff ", " room ",
 					    " measure "};
 	for (size_t i = 0; i < sizeof words / sizeof words[0]; i++)
 		if (strstr(step, words[i]))
@@ -78,6 +93,30 @@ static bool is_new(const char *list, const char *step)
 	return fresh;
 }
 
+static bool file_has(const char *path, const char *text)
+{
+	char line[8192];
+	FILE *file = fopen(path, "re");
+	bool has = file && fgets(line, sizeof line, file) && strstr(line, text);
+	if (file)
+		fclose(file);
+	return has;
+}
+
+static bool is_in_phase(const char *phase)
+{
+	char text[64];
+	glob_t records;
+	bool is = false;
+	snprintf(text, sizeof text, "\"phase\": \"%s\"", phase);
+	glob("/var/lib/{vmtwin/jobs/*.json,libvirt/images/.vmtwin/*/data/.job.json}", GLOB_BRACE,
+	     NULL, &records);
+	for (size_t i = 0; i < records.gl_pathc; i++)
+		is |= file_has(records.gl_pathv[i], text);
+	globfree(&records);
+	return is;
+}
+
 /* True: the job is to be killed. */
 static bool take(const char *step)
 {
@@ -87,7 +126,8 @@ static bool take(const char *step)
 	snprintf(job->last, sizeof job->last, "%s", step);
 	const char *seen = getenv("VT_STEP_SEEN"), *after = getenv("VT_STEP_AFTER");
 	job->is_after |= !after || strstr(step, after);
-	if (!job->is_after)
+	const char *phase = getenv("VT_STEP_PHASE");
+	if (!job->is_after || (phase && !is_in_phase(phase)))
 		return false;
 	if (seen && (job->steps != 0 || !is_new(seen, step)))
 		return false;

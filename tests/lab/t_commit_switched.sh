@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-# shellcheck shell=bash disable=SC2016,SC2154 # sourced by run after lib/test.sh
+# shellcheck shell=bash disable=SC2016,SC2034,SC2154 # sourced by run after lib/test.sh
 # Guest: sector
 # Afterwards: any state
 # A host fails during a `virsh blockcommit` that the inventory knows. Before the switch, the other host starts the VM on the overlay.
@@ -10,10 +10,6 @@
 readonly overlay=$vm_dir/data.night
 
 commit_is_recorded() { begins_commit && wait_for 30 on "$host" grep -q "\"job\":.*data.qcow2" "$vm_dir/.inventory.json"; }
-# The agent cannot save while another process has the directory's lock.
-hold_records() {
-	on "$host" bash -c 'exec 9<"$1" && flock 9 && { sleep 600 </dev/null >/dev/null 2>&1 & }' - "$vm_dir"
-}
 overwrite() { on_vdb "write -P 3 16M 1M" && on_vdb flush; }
 is_overwritten() { on "$(vm_host)" qemu-io -r -U -c "read -q -P 3 16M 1M" "$(disk_of "$(vm_host)" vdb)"; }
 
@@ -29,7 +25,7 @@ host=$(vm_host)
 check "... on the overlay, with all data" eval 'are_equal "$overlay" "$(disk_of "$host" vdb)" && has 1 2'
 
 need "the commit is repeated" commit_is_recorded
-need "the agent is too late" hold_records
+need "the agent is too late" hold_records "$host"
 need "... for the switch" virsh_on "$host" blockjob vm1 vdb --pivot
 need "the guest overwrites the new data" overwrite
 need "the power fails" lab power-cut "$lab_name" "$host"

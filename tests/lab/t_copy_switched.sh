@@ -7,8 +7,6 @@
 
 # shellcheck source=SCRIPTDIR/lib/dirty.sh
 . "$test_home/lib/dirty.sh"
-# The agent cannot save while another process has the directory's lock.
-hold_records() { on "$host" bash -c 'exec 9<"$1" && flock 9 && { sleep 600 </dev/null >/dev/null 2>&1 & }' - "$vm_dir"; }
 is_refused() { on "$to" grep -q "unclear which image of disk vdb" /var/log/vmtwin/vm1.log; }
 
 need "a disk as virt-install makes it" gets_lazy_disk
@@ -17,7 +15,7 @@ to=$(other "$host")
 need "old data" put 1
 need "a copy" virsh_on "$host" blockcopy vm1 vdb --dest "$vm_dir/compact.qcow2" --format qcow2 --transient-job --wait
 need "the inventory knows it" wait_for 30 on "$host" grep -q '"job":.*compact.qcow2' "$vm_dir/.inventory.json"
-need "the agent is too late" hold_records
+need "the agent is too late" hold_records "$host"
 need "... for the switch" virsh_on "$host" blockjob vm1 vdb --pivot
 need "new data" put 2
 need "the power fails" lab power-cut "$lab_name" "$host"

@@ -61,7 +61,7 @@ interrupts_deletion() {
 		kill -INT $!; cat <&3'
 }
 reads=$(founds)
-way_back=$(interrupts_deletion | sed -n 's/.*no file is deleted yet.*To keep it, run `\(.*\)`.*/\1/p')
+way_back=$(interrupts_deletion | sed -n 's/.*no file was touched yet.*To keep the VM protected, run `\(.*\)`.*/\1/p')
 need "Ctrl-C shows a way back" test -n "$way_back"
 need "... which works" eval 'on "$first" bash -c "$way_back" && read_back $((reads + 1)) && becomes_green'
 check "... and loses nothing" nothing_lost

@@ -134,7 +134,7 @@ if [ "$VT_SOAK" = yes ]; then
 fi
 # Killed when the other host has its part, which is before the VM is touched.
 check "protect is killed when it shuts the VM down" on "$first" bash -c 'exec 3< <(exec vmtwin protect vm1 2>&1)
-	timeout 300 grep -q "shutting it down" <&3; seen=$?; kill -9 $!; exit $seen'
+	timeout 300 grep -q "shutting it down" <&3; seen=$?; pkill -9 -P $! vmtwin-job; exit $seen'
 check "protect, killed: $second has the unit" on "$second" test -e $file
 need "protect: the same command finishes, also on the other host" says 0 "is protected" job "$second" protect vm1
 check "protect: green" is_green

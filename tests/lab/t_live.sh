@@ -47,7 +47,7 @@ while not os.path.exists("/run/vmtwin/vm1.claim") and time.time() < end:
 time.sleep(1)' &
 	wait_for 30 quiet_on "$1" test -e /run/monitor-holds && "${@:2}" && wait $!
 }
-press_ctrl_c() { on "$1" bash -c 'kill -INT -- "-$(pgrep -fx "vmtwin move vm1")"'; }
+press_ctrl_c() { on "$1" bash -c 'kill -INT -- "-$(pgrep -ofx "vmtwin move vm1")"'; }
 
 from=$(vm_host)
 to=$(other "$from")

@@ -7,8 +7,6 @@
 
 # shellcheck source=SCRIPTDIR/lib/dirty.sh
 . "$test_home/lib/dirty.sh"
-# The agent cannot save while another process has the directory's lock.
-hold_records() { on "$host" bash -c 'exec 9<"$1" && flock 9 && { sleep 600 </dev/null >/dev/null 2>&1 & }' - "$vm_dir"; }
 is_overwritten() { on "$(vm_host)" qemu-io -r -U -c "read -q -P 3 16M 1M" "$(disk_of "$(vm_host)" vdb)"; }
 is_refused() { on "$to" grep -q "unclear which image of disk vdb" /var/log/vmtwin/vm1.log; }
 
@@ -19,7 +17,7 @@ need "a snapshot" job "$host" snapshot vm1
 need "new data" put 2
 need "the deletion is killed" interrupt_job "$host" "GetBlockJobInfo vdb" kill snapshot vm1 --delete
 need "its commit goes on" wait_for 60 merge_is_ready "$host"
-need "the agent is too late" hold_records
+need "the agent is too late" hold_records "$host"
 need "... for the switch" virsh_on "$host" blockjob vm1 vdb --pivot
 need "the guest overwrites the new data" eval 'on_vdb "write -P 3 16M 1M" && on_vdb flush'
 need "the power fails" lab power-cut "$lab_name" "$host"

@@ -26,10 +26,11 @@ gets() {
 	need "PRIM and SECOND green" becomes_green
 }
 
-# What remains on host2 is deleted as the command says.
-unprotect() {
+# This release refuses it. What remains on host2 is deleted as the previous one says.
+unprotect() { # THE HOST WITH THE PREVIOUS RELEASE
 	local said
-	said=$(job host2 unprotect vm1 2>&1) || { echo "$said"; return 1; }
+	says 1 'nothing was changed' job "$(other "$1")" unprotect vm1 || return
+	said=$(job "$1" unprotect vm1 2>&1) || { echo "$said"; return 1; }
 	on host2 bash -c "$(grep '^    rm ' <<<"$said")" && { quiet_on host2 virsh -q undefine vm1 || :; }
 }
 
@@ -39,7 +40,7 @@ starts_by() { # COMMAND...
 	"$@" && read_back $((reads + 1)) && goes_on 10 && nothing_lost
 }
 
-all_jobs() { # WHAT NUMBER DISK
+all_jobs() { # WHAT NUMBER DISK HOST-WITH-THE-PREVIOUS-RELEASE
 	check "$1: set" job host2 set vm1 "restarts=$2"
 	check "$1: ... in both files" both_have "^restarts = $2$" /etc/vmtwin/units/vm1.conf
 	check "$1: add-disk" job host2 add-disk vm1 "$2G"
@@ -54,7 +55,7 @@ all_jobs() { # WHAT NUMBER DISK
 	check "$1: stop" job host2 stop vm1
 	check "$1: ... it is off" domain_is_off
 	need "$1: start" starts_by job host2 start vm1
-	need "$1: unprotect" unprotect
+	need "$1: unprotect" unprotect "$4"
 	need "$1: protect" starts_by job host2 protect vm1
 	need "$1: ... green" becomes_green
 }
@@ -77,7 +78,7 @@ takes_over() { # HOST, which loses its power
 
 need_previous_release
 gets host2 "$previous"
-all_jobs "typed on the previous release" 4 vdb
+all_jobs "typed on the previous release" 4 vdb host2
 snapshot_crosses "made by this release" 1G
 takes_over host2
 takes_over host1
@@ -85,7 +86,7 @@ need "the VM returns to host1" keeps_running host1 job host2 move vm1 --live
 need "... green" becomes_green
 gets host1 "$previous"
 gets host2 "$build/tree"
-all_jobs "typed on this release" 5 vdc
+all_jobs "typed on this release" 5 vdc host1
 snapshot_crosses "made by the previous release" 2G
 gets host1 "$build/tree"
 check "no number was acknowledged twice" no_number_twice

@@ -100,10 +100,10 @@ need "... and the copy gets newer data" on host1 virsh qemu-monitor-command DC01
 	'qemu-io -d /machine/peripheral/virtio-disk2/virtio-backend "write -P 5 0 64k"'
 device=$(sha256sum <"${loops[-1]}")
 check "the guest goes on" dc_writes
-said=$(interrupted_at "shutting it down" DC01)
+said=$(interrupted_at "shutting it down" DC01 && on host1 pkill -KILL -x vmtwin-job)
 check "the next run enters the copy" says 0 "disk vdc is $images/dc01-vdc.qcow2 now" echo "$said"
 check "... and copies the template while the VM runs" says 0 "copying the images that it is based on" echo "$said"
-check "Ctrl-C during the shutdown" says 0 "interrupted: DC01 .*is OFF" echo "$said"
+check "Ctrl-C during the shutdown leaves the job running" says 0 "interrupted: the job goes on" echo "$said"
 need "the guest is shut down" wait_for 60 says 0 "shut off" on host1 virsh -q "shutdown DC01; domstate DC01"
 check "a run that fails names the copies that stay" says 1 "stay in $images/.vmtwin/dc01/adopting.copies" \
 	on host1 bash -c 'exec 7<"$1/clone.qcow2"; vmtwin protect DC01 7<&-; exit' - "$images"

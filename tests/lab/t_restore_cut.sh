@@ -6,7 +6,7 @@
 
 # shellcheck source=SCRIPTDIR/lib/restore.sh
 . "$test_home/lib/restore.sh"
-is_half_done() { on "$1" test -e "$store/data/.restoring"; } # HOST
+is_half_done() { is_in_phase "$1" replacing; } # HOST
 both_are_back() { quiet_on host1 pgrep -x vmtwin-errands && quiet_on host2 pgrep -x vmtwin-errands && is_mirrored; }
 is_restored() { # WHAT
 	need "$1: the VM reads back" read_back $((reads + 1))
@@ -27,8 +27,10 @@ while interrupt "$host" '' kill vm1 --yes; do
 	elif [[ $step == *Started* ]]; then # nothing is left to finish
 		check "killed at $step: the cluster starts the VM" read_back $((reads + 1))
 		break
-	elif on "$host" test -e "$vm_dir/.restored" || [ "$(founds)" != "$reads" ]; then
+	elif is_in_phase "$host" starting || [ "$(founds)" != "$reads" ]; then
 		pass "killed at $step: the files are complete"
+	elif is_in_phase "$host" stopping; then
+		check "killed at $step: status names the way on" wait_for 60 shows "$host" 'restore is half done.*vmtwin restore vm1.*vmtwin start vm1'
 	else
 		check "killed at $step: the VM writes on" goes_on 5
 	fi
@@ -68,12 +70,12 @@ need "removed: the restore is killed while files are moved in" interrupt "$host"
 need "removed: the VM is taken out of the cluster" on "$host" timeout 300 vmtwin-config remove vm1
 mend_ports
 need "removed: the metadata of $to is put back" on "$to" cp -aT /run/world/meta-of-pair "$store/meta"
-need "removed: $to takes its copy for a good one" job "$to" release vm1 --dry-run
+check "removed: $to learns that its copy is old" says 1 "$host has writes that the copy on this host lacks" job "$to" release vm1 --dry-run
 way_back='restore is half done.*vmtwin-config apply vm1;.*vmtwin restore vm1\..*nothing was changed'
 check "removed: release is refused" says 1 "$way_back" job "$host" release vm1
 check "removed: unless it is forced" says 0 'its files are moved back' job "$host" release vm1 --force --dry-run
-need "removed: unprotect is refused, and does not turn to the old copy" says 1 "$way_back" job "$host" unprotect vm1
-need "removed: nor does it keep that copy when it is typed there" says 1 "$host has writes that the copy on $to lacks.*on $host;" job "$to" unprotect vm1
+need "removed: unprotect is refused, and does not turn to the old copy" says 1 'restore is half done.*vmtwin restore vm1' job "$host" unprotect vm1
+need "removed: nor does it keep that copy when it is typed there" says 1 "on $host: .*$way_back" job "$to" unprotect vm1
 need "removed: the VM is put back" on "$host" timeout 300 vmtwin-config apply vm1
 need "removed: a host has the unit again" wait_for 120 is_mirrored
 need "removed: the same command finishes it" job "$host" restore vm1 --yes
@@ -111,5 +113,4 @@ need "forced: the restore is killed while files are moved in" interrupt "$host" 
 need "forced: the VM is taken out of the cluster" on "$host" timeout 300 vmtwin-config remove vm1
 said=$(job "$host" release vm1 --force)
 check "forced: release warns" says 0 'was half done, so check its files' echo "$said"
-check "forced: its command deletes the mark" on "$host" bash -c "$(sed -n 's/.*the mark of that job: //p' <<<"$said")"
-check "forced: the mark is gone" denies on "$host" test -e "$vm_dir/.restoring"
+check "forced: the job's record is gone" denies on "$host" test -e "$vm_dir/.job.json"

@@ -6,8 +6,8 @@
 # shellcheck source=SCRIPTDIR/lib/live.sh
 . "$test_home/lib/live.sh"
 
-begin() { on "$1" bash -c 'echo $$ >/run/typed.pid && exec vmtwin "$@"' - "${@:2}" >/dev/null 2>&1 & } # HOST WORD...
-end_by() { on "$1" bash -c 'kill "-$1" "$(cat /run/typed.pid)"' - "$2"; }                               # HOST SIGNAL
+begin() { on "$1" vmtwin "${@:2}" >/dev/null 2>&1 & }    # HOST WORD...
+end_by() { on "$1" pkill "-$2" --oldest -x vmtwin-job; } # HOST SIGNAL
 constraints() { quiet_on host1 cibadmin -Q --scope constraints; }
 is_tied() { [[ $(constraints) == *'id="cli-'* ]]; }
 is_free() { [[ $(constraints) == *rsc_colocation* ]] && ! is_tied; }

@@ -43,7 +43,7 @@ keeps_its_state() { # WHAT
 is_old_or_new() { # WHAT
 	local host
 	host=$(primary)
-	if on "$host" test -e "$vm_dir/.restoring"; then
+	if is_in_phase "$host" replacing; then
 		check "$1: the agent refuses a start" says 6 'revert is half done.*vmtwin revert vm1' agent "$host" vm vm1 start
 		check "$1: so does the command" says 1 'revert is half done.*vmtwin revert vm1' job "$host" start vm1
 		return

@@ -167,21 +167,30 @@ static void check_secrets(const struct host_audit *j, const struct vt_unitconf *
 				       backup_secret_warning(u->domain, n->name, n->uuid, text));
 }
 
-static void check_unfinished(const struct host_audit *j, const struct vt_unitconf *u,
-			     const struct host_domain *d)
+/* Returns true if the unit's job keeps the VM from starting. */
+static bool check_job(const struct host_audit *j, const struct vt_unitconf *u,
+		      const struct vt_job *job)
 {
-	const char *command = VT_SHELL("vmtwin", d->unfinished, u->name);
+	char text[VT_JOB_TEXT];
+	const char *noun = vt_jobs[job->kind].noun;
 	if (j->ready)
-		j->ready->restoring = true;
-	if (d->being_restored)
+		j->ready->job = *job;
+	if (!vt_phase_has(job->phase, VT_PHASE_BLOCKS_START)) {
+		if (vt_job_is_interrupted(job))
+			report_finding(j->out, FINDING_WARNING, "domain %s: %s", u->domain,
+				       vt_job_text(job, u->name, text));
+		return false;
+	}
+	if (job->runs)
 		host_report_unready(j, VT_READY_NO, VT_READY_DATA, "",
-				    "a %s of domain %s is under way", d->unfinished, u->domain);
+				    "a %s of domain %s is under way", noun, u->domain);
 	else
-		host_report_unready(j, VT_READY_NO, VT_READY_DATA, command,
-				    "a %s of domain %s is under way or was interrupted, and the VM "
-				    "is not started until it is finished",
-				    d->unfinished, u->domain);
-	host_record_start_obstacle(j, command, VT_WORD("its %s is half done", d->unfinished));
+		host_report_unready(j, VT_READY_NO, VT_READY_DATA, job->command,
+				    "a %s of domain %s was interrupted, and the VM is not started "
+				    "until it is finished",
+				    noun, u->domain);
+	host_record_start_obstacle(j, job->command, VT_WORD("its %s is half done", noun));
+	return true;
 }
 
 static void check_snapshot(const struct host_audit *j, const struct vt_unitconf *u,
@@ -244,15 +253,14 @@ void host_check_domain(const struct host_audit *j, unsigned number, const struct
 				    "/run on %s is nearly full, so libvirt cannot start domain %s "
 				    "there; delete what fills it",
 				    host_here(j), u->domain);
-	if (d->unfinished)
-		check_unfinished(j, u, d);
+	bool is_blocked = check_job(j, u, &d->job);
 	check_snapshot(j, u, &d->snapshot);
 	if (d->refused[0])
 		host_record_start_obstacle(j, "", d->refused);
 	if (d->only_copy.text[0])
 		host_report_unready(j, VT_READY_NO, VT_READY_DATA, d->only_copy.command, "%s",
 				    d->only_copy.text);
-	if (d->unfinished || !check_definition(j, u, d))
+	if (is_blocked || !check_definition(j, u, d))
 		return;
 	host_check_vdisks(j, number, d);
 	host_check_needs(j, u, d);

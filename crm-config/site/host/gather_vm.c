@@ -10,7 +10,6 @@
 #include "base/text/xml.h"
 #include "crm-config/site/host/parts.h"
 #include "vm/disks/lacks.h"
-#include "vm/disks/restoring.h"
 #include "vm/disks/volume.h"
 #include "vm/running/dirty_layer.h"
 #include "vm/snapshot/files.h"
@@ -19,6 +18,8 @@
 #include "vm/snapshot/overlays.h"
 #include "base/report/moving.h"
 #include "vm/running/tending.h"
+#include "vm/job/record.h"
+#include "cluster/errand/claim.h"
 
 /* A mirrored unit's definition is read from the store, because its directory may not be mounted. */
 static void path_of(const struct vt_unitconf *u, const char *config, char path[HOST_DEFINITION_MAX])
@@ -120,9 +121,20 @@ static char *next_definition(const struct vt_unitconf *u, struct records *r, con
 static void take_snapshot(const struct records *r, struct host_domain *d)
 {
 	const char *abandoned = snapshot_abandoned_overlay(r);
-	d->unfinished = vm_unfinished_job(r->where.at);
 	d->snapshot = snapshot_inspect(r);
 	vt_xml_copy(d->abandoned, sizeof d->abandoned, abandoned ? abandoned : "");
+}
+
+/* A job that has ended since its record was read counts as running. */
+static struct vt_job find_job(const struct vt_unitconf *u, const char *files)
+{
+	struct job_record record;
+	if (!job_record_find(&record, u->name, files))
+		return record.job;
+	struct vt_job job = record.job;
+	job.runs = claim_is_by(vt_jobs[job.kind].command, u->name) ||
+		   !job_record_find(&record, u->name, files);
+	return job;
 }
 
 static void inspect_definition(struct host_libvirt *l, const struct vt_unitconf *u, const char *xml,
@@ -161,6 +173,8 @@ void host_inspect_domain(struct host_libvirt *l, const struct vt_unitconf *u, co
 		xml = g_strdup(has_file ? records->xml : persistent);
 	if (!u->drbd)
 		take_snapshot(records, d);
+	if (!u->drbd)
+		d->job = find_job(u, records->where.at);
 	d->disks = d->needs = 0;
 	d->source = HOST_S_NONE;
 	if (xml && host_domain_parse(d, xml, &fail) == 0)

@@ -210,17 +210,17 @@ struct host_domain {
 	bool spoilt;  /* that file exists, but is not a definition */
 	bool doubted; /* others than root can change the file that the VM is started from */
 	char machine[HOST_MACHINE_MAX], cpu_mode[HOST_TYPE_MAX];
-	bool running;		/* on this host */
-	bool has_dirty_layer;	/* so a block job could end its QEMU */
-	bool live_unknown;	/* the running VM's XML could not be read */
-	bool unanswered;	/* libvirt did not answer for some need */
-	bool run_full;		/* vt_run_dir_is_full() */
-	bool fuse_forbidden;	/* SELinux keeps QEMU from the files in a unit's mount */
-	bool unsaved;		/* this host's libvirt has an edit that the unit lacks */
-	const char *unfinished; /* "restore" or "revert" is half done; NULL: neither */
+	bool running;	      /* on this host */
+	bool has_dirty_layer; /* so a block job could end its QEMU */
+	bool live_unknown;    /* the running VM's XML could not be read */
+	bool unanswered;      /* libvirt did not answer for some need */
+	bool run_full;	      /* vt_run_dir_is_full() */
+	bool fuse_forbidden;  /* SELinux keeps QEMU from the files in a unit's mount */
+	bool unsaved;	      /* this host's libvirt has an edit that the unit lacks */
+	struct vt_job job;    /* that has a record */
 	struct vt_snapshot snapshot;
 	char abandoned[VT_PATH_MAX]; /* snapshot_abandoned_overlay(); "": there is none */
-	bool being_restored;	     /* it is certain that the command is still at work */
+
 	struct vm_only_copy only_copy;
 	char
 	    refused[500]; /* why the agent would refuse a start, by the records; "": it would not */

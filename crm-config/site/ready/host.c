@@ -9,8 +9,7 @@
 #include "crm-config/site/ready/judge.h"
 #include "crm-config/site/ready/moves.h"
 #include "crm-config/site/ready/tend.h"
-#include "vm/disks/restoring.h"
-#include "cluster/errand/claim.h"
+#include "crm-config/site/ready/jobs.h"
 
 /* Large, and mostly never touched. */
 struct work {
@@ -18,16 +17,6 @@ struct work {
 	struct findings findings;
 	struct host_domain domain[VT_UNITS_MAX];
 };
-
-/*
- * Returns true if the job still runs on either host. A job that has ended since the domain was
- * inspected has removed its mark, and counts as running.
- */
-static bool is_being_restored(const struct vt_unitconf *unit, const char *job)
-{
-	return claim_is_by(job, unit->name) ||
-	       !vm_is_half_restored(VT_WORD("%s/data", unit->store));
-}
 
 static void judge(struct ready_site *site, struct work *w, struct host_libvirt *libvirt,
 		  struct vt_ready *out)
@@ -46,9 +35,7 @@ static void judge(struct ready_site *site, struct work *w, struct host_libvirt *
 				   site->resource[i].disabled);
 		host_inspect_domain(libvirt, &site->unit[i], site->resource[i].config,
 				    &w->domain[i]);
-		w->domain[i].being_restored =
-		    w->domain[i].unfinished &&
-		    is_being_restored(&site->unit[i], w->domain[i].unfinished);
+		ready_tend_job(&site->unit[i], &w->domain[i].job);
 		if (!site->resource[i].disabled)
 			host_memory_add(&w->host.vms.memory, &w->domain[i]);
 	}

@@ -42,6 +42,7 @@
 #include "backup/drill/place.h"
 #include "vm/trial/unit.h"
 #include "vm/unit/tree.h"
+#include "crm-config/site/ready/jobs.h"
 
 #define POLL_MS 1000
 
@@ -150,6 +151,7 @@ static uint64_t sign_host(const struct ready_site *site)
 		snprintf(data, sizeof data, "%s/data/", site->unit[i].store);
 		sum = sign_file(vt_stamp_file(sum, data), data, site->unit[i].domain, ".xml");
 		sum = sign_file(sum, VT_RUN_DIR "/", site->unit[i].name, TRIAL_SUFFIX);
+		sum = ready_sign_job(sum, site->unit[i].name);
 		sum = vt_stamp(sum, &site->resource[i], sizeof site->resource[i]);
 		struct vt_conditions conditions;
 		vt_conditions_load(&conditions, site->unit[i].name);

@@ -13,15 +13,14 @@
 #include "base/os/domain_files.h"
 #include "base/report/unit_log.h"
 #include "base/unit_paths.h"
-#include "vm/disks/restoring.h"
 #include "vm/inventory/edits.h"
 #include "vm/definition/portable.h"
+#include "vm/job/record.h"
 
 #define WORKER_MS 500
 #define DEFINITION (VIR_DOMAIN_XML_INACTIVE | VIR_DOMAIN_XML_SECURE)
 
-/* The unit's directory is entered only if its worker has just answered that it would not wait. */
-static bool is_writable_here(const struct vt_unitconf *unit)
+bool ready_is_writable_here(const struct vt_unitconf *unit)
 {
 	struct vt_kv reply;
 	struct vt_fail ignored = {.code = 0};
@@ -36,7 +35,7 @@ static bool is_writable_here(const struct vt_unitconf *unit)
 static void seal(void *unit, const struct vt_layer *layer, enum vm_dirt dirt)
 {
 	struct vt_fail ignored = {.code = 0};
-	if (vm_dirty_needs_guard(layer, dirt) && is_writable_here(unit))
+	if (vm_dirty_needs_guard(layer, dirt) && ready_is_writable_here(unit))
 		vm_dirty_guard(layer, dirt, &ignored);
 }
 
@@ -79,7 +78,7 @@ static void settle(virDomainPtr dom, const struct vt_unitconf *unit)
 	struct vt_fail fail = {.code = 0};
 	RECORDS_AUTO struct records *r =
 	    records_of_unit(unit, unit->directory, virDomainGetConnect(dom));
-	if (records_lock(r, 0, &fail) < 0 || vm_is_half_restored(unit->directory))
+	if (records_lock(r, 0, &fail) < 0 || job_record_has_mixed_files(unit->directory))
 		return;
 	g_autofree char *libvirts = virDomainGetXMLDesc(dom, DEFINITION);
 	bool is_edited = records_edit_of(r, libvirts) == RECORDS_EDITED;
@@ -96,7 +95,7 @@ static void introduce(virConnectPtr conn, const struct vt_unitconf *unit)
 {
 	struct vt_fail fail = {.code = 0};
 	RECORDS_AUTO struct records *r = records_of_unit(unit, unit->directory, conn);
-	if (records_lock(r, 0, &fail) < 0 || vm_is_half_restored(unit->directory))
+	if (records_lock(r, 0, &fail) < 0 || job_record_has_mixed_files(unit->directory))
 		return;
 	DEF_AUTO struct def_vm def = def_read(r->xml);
 	if (def.uuid[0] && strcmp(def.name, unit->domain) == 0)
@@ -118,12 +117,12 @@ static void keep_records(virConnectPtr conn, virDomainPtr dom, const struct vt_u
 	if (records_edit_of(r, libvirts) == RECORDS_UNEDITED)
 		records_note_unedited(unit->domain, sum);
 	bool is_takeover = r->inventory->running && !records_ran_here(r) && !disabled;
-	if (!dom && !runs && disabled && is_writable_here(unit))
+	if (!dom && !runs && disabled && ready_is_writable_here(unit))
 		introduce(conn, unit);
 	if (!dom || runs || is_takeover)
 		return;
 	if ((records_are_unsettled(r, libvirts) || is_outdated(r, libvirts)) &&
-	    is_writable_here(unit))
+	    ready_is_writable_here(unit))
 		settle(dom, unit);
 }
 

@@ -17,5 +17,8 @@
  * cluster is not about to start the VM.
  */
 void ready_tend(virConnectPtr conn, const struct vt_unitconf *unit, bool disabled);
+/* Returns true if this host is the unit's primary, and its directory would not keep anybody
+ * waiting. */
+bool ready_is_writable_here(const struct vt_unitconf *unit);
 
 #endif

@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "base/text/shell.h"
-#include "vm/disks/restoring.h"
+#include "vm/job/record.h"
 
 enum ocf_code vm_refuse(const struct vm *vm, const struct records *r, const struct vt_fail *why)
 {
@@ -37,15 +37,20 @@ enum ocf_code vm_refuse_older(const struct vm *vm, const struct records *r)
 			disk->target, disk->outside, r->inventory->host, vm->unit);
 }
 
-enum ocf_code vm_refuse_half_restored(const struct vm *vm)
+enum ocf_code vm_heed_job(const struct vm *vm)
 {
 	guard_doing(vm->note, "looking into %s", vm->directory);
 	if (!vm->unit || !vm->directory[0])
 		return OCF_SUCCESS;
-	const char *job = vm_unfinished_job(vm->directory);
-	if (!job)
-		return OCF_SUCCESS;
-	return ocf_fail(OCF_ERR_CONFIGURED,
-			"domain %s is not started, because its %s is half done; to finish it: %s",
-			vm->domain, job, VT_SHELL("vmtwin", job, vm->unit));
+	struct job_record record;
+	const struct vt_job *job = &record.job;
+	job_record_read(&record, vm->unit, vm->directory);
+	if (vt_phase_has(job->phase, VT_PHASE_BLOCKS_START))
+		return ocf_fail(OCF_ERR_CONFIGURED,
+				"domain %s is not started, because its %s is half done; to finish "
+				"it: %s",
+				vm->domain, vt_jobs[job->kind].noun, job->command);
+	if (vt_phase_has(job->phase, VT_PHASE_ENDS_AT_START))
+		job_record_remove(job->phase, vm->unit, vm->directory);
+	return OCF_SUCCESS;
 }

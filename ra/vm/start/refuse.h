@@ -18,8 +18,9 @@ enum ocf_code vm_refuse(const struct vm *vm, const struct records *r, const stru
 enum ocf_code vm_refuse_older(const struct vm *vm, const struct records *r);
 /*
  * Returns OCF_SUCCESS unless a job such as `vmtwin restore` has not yet put all files in place. In
- * that case it prints the exit reason and returns OCF_ERR_CONFIGURED.
+ * that case it prints the exit reason and returns OCF_ERR_CONFIGURED. It removes a record that the
+ * start makes void.
  */
-enum ocf_code vm_refuse_half_restored(const struct vm *vm);
+enum ocf_code vm_heed_job(const struct vm *vm);
 
 #endif

@@ -20,7 +20,6 @@
 #include "vm/files/file.h"
 #include "vm/definition/genid.h"
 #include "vm/disks/media.h"
-#include "vm/disks/restoring.h"
 #include "vm/disks/volume.h"
 #include "ra/vm/monitor/guest_check.h"
 #include "ra/vm/history/history.h"
@@ -268,7 +267,7 @@ enum ocf_code vm_start(struct ocf_run *run, struct guard_note *note, void *arg)
 	}
 	if (vm->unit)
 		vm_tending_lock(vm->unit, TENDING_MS); /* until this process ends */
-	enum ocf_code refused = vm_refuse_half_restored(vm);
+	enum ocf_code refused = vm_heed_job(vm);
 	if (refused != OCF_SUCCESS)
 		return refused;
 	if (!vm->config[0])
@@ -298,8 +297,6 @@ enum ocf_code vm_start(struct ocf_run *run, struct guard_note *note, void *arg)
 		return code;
 	vm_dirty_before_start(vm, dom);
 	vm->starting = true;
-	if (vm->directory[0])
-		unlink(VT_WORD("%s/" VM_RESTORED, vm->directory));
 	vm_follow(vm, dom, FOLLOW_MS);
 	return create(vm, dom);
 }

@@ -16,12 +16,12 @@
 #include "vm/disks/lacks.h"
 #include "vm/files/memory.h"
 #include "vm/inventory/next_start.h"
-#include "vm/disks/restoring.h"
 #include "vm/disks/spare.h"
 #include "vm/files/tpm.h"
 #include "vm/disks/volume.h"
 #include "backup/drill/internal.h"
 #include "backup/drill/rules.h"
+#include "vm/job/record.h"
 
 #define QEMU_IMG_MS 60000
 
@@ -209,7 +209,7 @@ int drill_prepare(const struct drill *d, struct trial_launch *launch, struct vt_
 	struct making m = {.drill = d, .launch = launch, .fail = fail};
 	vm_real_path(d->conf->directory, m.root);
 	drill_path(d->unit, DRILL_FILES, m.files);
-	if (vm_is_half_restored(d->files))
+	if (job_record_has_mixed_files(d->files))
 		return vt_fail(fail, -EBUSY,
 			       "a restore is under way or half done; finish it first");
 	if (drill_mount_files(d->unit, d->files, fail) != 0)

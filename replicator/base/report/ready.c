@@ -41,7 +41,6 @@ void vt_ready_merge(struct vt_ready *r, const struct vt_ready *other)
 {
 	vt_ready_note(r, other->state, other->cause, other->command, "%s", other->text);
 	r->dependent = r->dependent || other->dependent;
-	r->restoring = r->restoring || other->restoring;
 	r->manual = r->manual || other->manual;
 	r->bmc_only = r->bmc_only || other->bmc_only;
 	if (other->live.cpu[0])
@@ -52,6 +51,8 @@ void vt_ready_merge(struct vt_ready *r, const struct vt_ready *other)
 		r->around = other->around;
 	if (vt_snapshot_exists(&other->snapshot))
 		r->snapshot = other->snapshot;
+	if (other->job.kind != VT_JOB_NONE)
+		r->job = other->job;
 	if (other->takeover_s > r->takeover_s)
 		r->takeover_s = other->takeover_s;
 }
@@ -63,18 +64,10 @@ bool vt_ready_is_verdict(const struct vt_ready *r)
 					  : r->state != VT_READY_UNREPORTED;
 }
 
-const char *vt_ready_unfinished_job(const struct vt_ready *r)
-{
-	if (!r->restoring)
-		return NULL;
-	bool is_revert = strncmp(r->text, "a revert ", strlen("a revert ")) == 0;
-	return is_revert ? "revert" : "restore";
-}
-
 bool vt_ready_same(const struct vt_ready *a, const struct vt_ready *b)
 {
 	return a->state == b->state && a->cause == b->cause && a->dependent == b->dependent &&
-	       a->restoring == b->restoring && a->manual == b->manual &&
+	       vt_job_same(&a->job, &b->job) && a->manual == b->manual &&
 	       a->bmc_only == b->bmc_only && a->takeover_s == b->takeover_s &&
 	       strcmp(a->text, b->text) == 0 && strcmp(a->command, b->command) == 0 &&
 	       strcmp(a->live.obstacle, b->live.obstacle) == 0 &&
@@ -101,14 +94,13 @@ const char *vt_ready_line(const struct vt_ready *r, const char *host, char out[V
 
 void vt_ready_put(const struct vt_ready *r, struct vt_kv *kv)
 {
+	vt_job_put(&r->job, kv);
 	if (r->state == VT_READY_UNREPORTED)
 		return;
 	vt_kv_add(kv, "ready", "%s", states[r->state]);
 	vt_kv_add(kv, "ready-takeover_s", "%ld", r->takeover_s);
 	if (r->checking)
 		vt_kv_add(kv, "ready-checking", "1");
-	if (r->restoring)
-		vt_kv_add(kv, "ready-restoring", "1");
 	if (r->manual)
 		vt_kv_add(kv, "ready-manual", "1");
 	if (r->bmc_only)
@@ -150,7 +142,6 @@ void vt_ready_take(struct vt_ready *r, const struct vt_kv *kv, const char *prefi
 		      value_of(kv, prefix, "-command"), "%s", value_of(kv, prefix, "-text"));
 	r->dependent = value_of(kv, prefix, "-dependent")[0] == '1';
 	r->checking = value_of(kv, prefix, "-checking")[0] == '1';
-	r->restoring = value_of(kv, prefix, "-restoring")[0] == '1';
 	r->manual = value_of(kv, prefix, "-manual")[0] == '1';
 	r->bmc_only = value_of(kv, prefix, "-bmc-only")[0] == '1';
 	r->live.own_cpu = value_of(kv, prefix, "-own-cpu")[0] == '1';
@@ -159,6 +150,7 @@ void vt_ready_take(struct vt_ready *r, const struct vt_kv *kv, const char *prefi
 	vt_text_line(r->failed_device, sizeof r->failed_device, value_of(kv, prefix, "-device"));
 	r->around = vt_surroundings_take(kv, prefix);
 	r->snapshot = vt_snapshot_take(kv, prefix);
+	r->job = vt_job_take(kv, prefix);
 	r->live.time = vt_move_time_take(kv, prefix);
 	snprintf(key, sizeof key, "%sready-takeover_s", prefix);
 	r->takeover_s = vt_kv_long(kv, key, 0);

@@ -6,6 +6,7 @@
 #ifndef VMTWIN_BASE_REPORT_READY_H
 #define VMTWIN_BASE_REPORT_READY_H
 
+#include "base/job/report.h"
 #include "base/report/move_time.h"
 #include "base/report/snapshot.h"
 #include "base/report/surroundings.h"
@@ -49,7 +50,6 @@ struct vt_ready {
 	enum vt_ready_cause cause;
 	bool dependent; /* there is a VT_READY_CLUSTER cause, even if another one is shown */
 	bool checking;	/* the doubt that lasts for a moment after a start: it is not logged */
-	bool restoring; /* the unit's restore is not finished */
 	bool manual;	/* failover = manual */
 	bool bmc_only;	/* this host could not fence the other one if that had no power */
 	char failed_device[64]; /* a fence device that does not work while another one does */
@@ -59,6 +59,7 @@ struct vt_ready {
 	struct vt_ready_live live;
 	struct vt_surroundings around;
 	struct vt_snapshot snapshot; /* in this host's copy */
+	struct vt_job job;	     /* that runs here, or else the one that has a record */
 };
 
 /*
@@ -79,8 +80,6 @@ void vt_ready_merge(struct vt_ready *r, const struct vt_ready *other);
 bool vt_ready_same(const struct vt_ready *a, const struct vt_ready *b);
 /* Returns true if the host has really judged; false if not, even if it shows a doubt for that. */
 bool vt_ready_is_verdict(const struct vt_ready *r);
-/* Returns "restore" or "revert" if the host reports that job as not finished, or else NULL. */
-const char *vt_ready_unfinished_job(const struct vt_ready *r);
 
 /* Returns "yes", "doubt" or "no", or "" for VT_READY_UNREPORTED. */
 const char *vt_ready_word(enum vt_ready_state state);

@@ -117,10 +117,13 @@ static void judge_bridges(const struct entry *e, struct vt_ready *r)
 			      e->unit->m->self_name);
 }
 
-/* A mirror that is not green has its own reason, and its files may be incomplete. */
+/*
+ * A mirror that is not green has its own reason, and its files may be incomplete. Only its job is
+ * shown then, since a host's failure is what interrupts most jobs.
+ */
 static struct vt_ready shown(const struct entry *e)
 {
-	struct vt_ready r = {.state = VT_READY_UNREPORTED};
+	struct vt_ready r = {.state = VT_READY_UNREPORTED, .job = e->verdict.job};
 	if (!e->state[0])
 		return r;
 	if (is_judged(e)) {
@@ -270,6 +273,7 @@ bool master_ready_child_ended(struct master *m, pid_t pid)
 	return true;
 }
 
+/* A unit without a worker may still have a job, but no verdict is needed for it. */
 static void keep_judge(struct master *m, bool needed)
 {
 	struct master_readiness *r = m->readiness;
@@ -281,7 +285,7 @@ static void keep_judge(struct master *m, bool needed)
 		forget_verdicts(m); /* the judge may hang in the kernel */
 		r->heard_ns = now;
 	}
-	if (r->judge.pid || !needed || now < r->start_ns)
+	if (r->judge.pid || !m->units || now < r->start_ns)
 		return;
 	r->start_ns = vt_boottime_in_ms(RESTART_MS);
 	r->heard_ns = now;

@@ -13,9 +13,9 @@
 #include "base/unit_paths.h"
 #include "vm/files/file.h"
 #include "vm/disks/lacks.h"
-#include "vm/disks/restoring.h"
 #include "commands/backups/backup.h"
 #include "vm/inventory/next_start.h"
+#include "vm/job/record.h"
 
 /* All units use this one directory, because they are saved one after the other. */
 #define STAGE VT_RUN_DIR "/backup"
@@ -101,7 +101,7 @@ static int check_vm(struct backup *b, const struct vt_unitconf *unit, struct vt_
  */
 static int check_restored(const char *files, struct vt_fail *fail)
 {
-	if (vm_is_half_restored(files))
+	if (job_record_has_mixed_files(files))
 		return vt_fail(fail, -EBUSY, "a restore was under way or half done");
 	return 0;
 }

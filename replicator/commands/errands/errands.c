@@ -6,6 +6,7 @@
 #include "commands/errands/errands.h"
 
 #include <errno.h>
+#include <glib.h>
 #include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
@@ -27,10 +28,13 @@
 #include "cluster/errand/ask.h"
 #include "protocol/core/survivor.h"
 #include "protocol/ipc/ask_worker.h"
-#include "mirror/store/metafile.h"
 #include "vm/trial/record.h"
 #include "commands/command.h"
 #include "vm/unit/dirs.h"
+#include "base/job/report.h"
+#include "commands/errands/jobs.h"
+#include "vm/unit/history.h"
+#include "vm/unit/tree.h"
 
 #define NOT_OF_PAIR "only the unit's two hosts may ask for this"
 #define VIRSH "/usr/bin/virsh", "--connect", VT_LIBVIRT_URI, "--quiet"
@@ -226,34 +230,8 @@ static enum exit_code set(struct task *t)
 	return answer(t, EX_FAILED, fail.text);
 }
 
-enum { STORE_EMPTY = 1 };
-
-/* Reads the store's metadata. Returns 0, STORE_EMPTY if it has no files, or a negative errno. */
-static int read_copy(const struct task *t, struct core_durable *d, struct vt_fail *fail)
-{
-	char data[DIR_PATH_MAX], meta[DIR_PATH_MAX];
-	struct metafile lock = {.fd = {-1, -1}, .lock_fd = -1};
-	int damaged;
-	if (dir_join(data, t->conf.store, "data") < 0 || dir_join(meta, t->conf.store, "meta") < 0)
-		return vt_fail(fail, -ENAMETOOLONG, "the store's path is too long");
-	if (dir_kind(data) == DIR_EMPTY || dir_kind(data) == DIR_ABSENT)
-		return STORE_EMPTY;
-	int rc = metafile_open(&lock, meta, d, &damaged, fail);
-	metafile_close(&lock);
-	return rc < 0 ? rc : 0;
-}
-
-/*
- * Succeeds if `vmtwin unprotect` should release this host's copy. Otherwise that command tries the
- * other host, which may have died and not know that its copy is old. So a copy with writes that the
- * other host lacks always passes, and the errand "release" tells what stands in its way.
- */
 static enum exit_code try_release(struct task *t)
 {
-	struct core_durable d = {.standing = 0};
-	struct vt_fail ignored = {0};
-	if (read_copy(t, &d, &ignored) == 0 && d.standing == CORE_SOLO)
-		return EX_DONE;
 	return run(t, ARGV(VMTWIN, "release", t->conf.name, "--dry-run"));
 }
 
@@ -262,30 +240,29 @@ static enum exit_code release(struct task *t)
 	return run(t, ARGV(VMTWIN, "release", t->conf.name));
 }
 
-/*
- * Prints what the store holds: "nothing", "old", "ahead" if it is known to be newer than the other
- * host's, or "newest" if it may be the newest.
- */
+/* The `vmtwin unprotect` of release 0.5.0 would keep an old copy without this answer. */
 static enum exit_code show_copy(struct task *t)
 {
-	struct core_durable d = {.standing = 0};
-	struct vt_fail fail = {0};
-	int rc = read_copy(t, &d, &fail);
-	if (rc == STORE_EMPTY)
-		return answer(t, EX_DONE, "nothing");
-	if (rc < 0)
-		return answer(t, EX_FAILED, fail.text);
-	if (core_is_newest(&d))
-		return answer(t, EX_DONE, "ahead");
-	return answer(t, EX_DONE,
-		      d.standing == CORE_SOLO || d.standing == CORE_PAIRED ? "newest" : "old");
+	const struct unit_history history = unit_history_read(t->conf.directory, t->conf.store);
+	return answer(t, EX_DONE, core_is_newest(&history.durable) ? "ahead" : "newest");
 }
 
-/* Succeeds if this host has the VM's files but no unit file, as after `vmtwin release`. */
-static enum exit_code has_files(struct task *t)
+/* The request's text has the unit's directory and its store, each on a line. */
+static enum exit_code show_history(struct task *t)
 {
-	if (t->file[0] || dir_kind(t->conf.directory) != DIR_FILLED)
-		return EX_FAILED;
+	g_auto(GStrv) paths = g_strsplit(t->request->text, "\n", -1);
+	if (g_strv_length(paths) != 2)
+		return answer(t, EX_FAILED, "the request is not understood");
+	const struct unit_history history = unit_history_read(paths[0], paths[1]);
+	g_autofree char *text = unit_history_encode(&history);
+	return answer(t, EX_DONE, text);
+}
+
+static enum exit_code check_users(struct task *t)
+{
+	struct vt_fail fail = {0};
+	if (tree_check_unused_by_others(t->conf.directory, t->conf.domain, &fail) < 0)
+		return answer(t, EX_FAILED, fail.text);
 	return EX_DONE;
 }
 
@@ -320,8 +297,8 @@ static enum exit_code show_log(struct task *t)
 	FILE *all = open_memstream(&text, &len);
 	int rc = -ENOMEM;
 	if (all)
-		rc = vt_unit_log_print(t->conf.name, lines < LOG_LINES_MAX ? lines : LOG_LINES_MAX,
-				       &mark, all);
+		rc = vt_unit_log_print(t->request->unit[0] ? t->request->unit : VT_JOBS_LOG,
+				       lines < LOG_LINES_MAX ? lines : LOG_LINES_MAX, &mark, all);
 	if (all && fclose(all) != 0)
 		rc = -ENOMEM;
 	if (rc == 0 || rc == -ENOENT) {
@@ -403,6 +380,45 @@ static enum exit_code follow(struct task *t)
 	return relay_follow(&t->self->relays, t->request->text, t->out);
 }
 
+static enum exit_code interrupt(struct task *t)
+{
+	return relay_interrupt(&t->self->relays, t->request->text);
+}
+
+/* A job's record outlasts its unit. */
+static enum exit_code for_job(struct task *t, enum exit_code (*errand)(const struct job_errand *e))
+{
+	const char *unit = t->request->unit;
+	bool has_file = unit[0] && vt_unitconf_load(&t->conf, t->self->unit_dir, unit, NULL) == 0;
+	return errand(
+	    &(struct job_errand){unit, has_file ? &t->conf : NULL, t->request->text, t->out});
+}
+
+static enum exit_code show_record(struct task *t)
+{
+	return for_job(t, errand_show_record);
+}
+
+static enum exit_code keep_record(struct task *t)
+{
+	return for_job(t, errand_keep_record);
+}
+
+static enum exit_code drop_record(struct task *t)
+{
+	return for_job(t, errand_drop_record);
+}
+
+static enum exit_code stay_off(struct task *t)
+{
+	return for_job(t, errand_stay_off);
+}
+
+static enum exit_code show_last_job(struct task *t)
+{
+	return for_job(t, errand_show_last_job);
+}
+
 enum subject {
 	UNIT,
 	NEW_UNIT, /* the request has its file */
@@ -418,7 +434,7 @@ static const struct errand_row {
 	bool logged; /* it changes something */
 } errands[] = {
     {"file", show_file, UNIT, false},
-    {"log", show_log, UNIT, false},
+    {"log", show_log, HOST, false},
     {"picture", show_picture, UNIT, false},
     {"lacks", lacks, NEW_UNIT, false},
     {"arrival", judge_arrival, UNIT, false},
@@ -432,7 +448,13 @@ static const struct errand_row {
     {"create", create, NEW_UNIT, true},
     {"set", set, UNIT, true},
     {"copy", show_copy, UNIT, false},
-    {"has-files", has_files, NEW_UNIT, false},
+    {"history", show_history, HOST, false},
+    {"users", check_users, UNIT, false},
+    {"record", show_record, HOST, false},
+    {"keep-record", keep_record, HOST, true},
+    {"drop-record", drop_record, HOST, true},
+    {"stay-off", stay_off, HOST, false},
+    {"last-job", show_last_job, HOST, false},
     {"try-release", try_release, UNIT, false},
     {"release", release, UNIT, true},
     {"destroy", destroy, UNIT, true},
@@ -449,6 +471,7 @@ static const struct errand_row {
     {"setup-vote", for_setup, SITE, true},
     {"begin", begin, WORDS, true},
     {"follow", follow, HOST, false},
+    {"interrupt", interrupt, HOST, false},
 };
 
 /* Returns true if both this host and the sender are among the unit's two hosts. */

@@ -3,6 +3,7 @@
 
 #include <errno.h>
 #include <inttypes.h>
+#include <signal.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/mman.h>
@@ -49,7 +50,9 @@ static void reap(struct relay *r)
 		return;
 	r->pid = 0;
 	r->code = WIFEXITED(status) ? (enum exit_code)WEXITSTATUS(status) : EX_FAILED;
-	if (!WIFEXITED(status))
+	if (WIFSIGNALED(status) && WTERMSIG(status) == SIGINT)
+		r->code = (enum exit_code)ERRAND_INTERRUPTED;
+	else if (!WIFEXITED(status))
 		dprintf(r->errors, "it was killed; run the same command again\n");
 }
 
@@ -129,4 +132,13 @@ enum exit_code relay_follow(struct relays *all, const char *request, FILE *out)
 	      "status`, then run the same command again\n",
 	      out);
 	return EX_FAILED;
+}
+
+enum exit_code relay_interrupt(const struct relays *all, const char *request)
+{
+	uint64_t id = strtoull(request, NULL, 10);
+	for (const struct relay *r = all->relay; r < all->relay + RELAYS_MAX; r++)
+		if (r->id == id && r->pid)
+			kill(r->pid, SIGINT);
+	return EX_DONE;
 }

@@ -48,5 +48,7 @@ enum exit_code relay_begin(struct relays *all, const struct relay_request *reque
  * job's errors and returns its exit code. Returns EX_FAILED if the id is not known.
  */
 enum exit_code relay_follow(struct relays *all, const char *request, FILE *out);
+/* Answers the request "ID": passes Ctrl-C on to that job's command, if it still runs. */
+enum exit_code relay_interrupt(const struct relays *all, const char *request);
 
 #endif

@@ -14,6 +14,7 @@
 #include "commands/job/mover.h"
 #include "cluster/pacemaker/change.h"
 #include "vm/trial/record.h"
+#include "commands/job/gate.h"
 
 #define BOOT_MS (10 * 60 * 1000)
 #define QUIET_TRIALS_MS 3000 /* Trial starts that take longer are announced. */
@@ -179,8 +180,9 @@ static enum exit_code plan(struct standby *s)
 	struct vt_fail fail = {0};
 	struct status_overview overview;
 	const char *last = NULL;
-	if (!s->dry_run && job_claim(job, "") != EX_DONE)
-		return EX_FAILED;
+	enum exit_code passed;
+	if (!gate_pass(job, &passed))
+		return passed;
 	bool begun = job_node(job, job->subject)->standby;
 	for (int i = 0; i < s->count && !begun; i++) {
 		const struct status_unit *unit = job_overview(&overview, s->units[i]);
@@ -195,7 +197,7 @@ static enum exit_code plan(struct standby *s)
 		await_arrival(job, last, vm_find(job->crm, last, unit->domain));
 	}
 	if (last)
-		mover_refresh(last);
+		job_refresh_status(last, true);
 	if (job_survey(job, "", &fail) != 0)
 		return job_fail(job, "%s", fail.text);
 	s->ahead = calloc(PACEMAKER_NODES_MAX, sizeof *s->ahead);
@@ -324,7 +326,9 @@ static bool comes_back(const struct job *job, const char *unit)
 static enum exit_code end_standby(struct standby *s)
 {
 	struct job *job = &s->job;
-	enum exit_code code = job_claim(job, CLAIM_NO_UNIT);
+	enum exit_code code;
+	if (!gate_pass(job, &code))
+		return code;
 	for (const char *const *host = s->hosts; *host && code == EX_DONE; host++) {
 		job->subject = *host;
 		code = set_standby(job, "forever", false);
@@ -332,7 +336,7 @@ static enum exit_code end_standby(struct standby *s)
 		if (code == EX_DONE && node && node->online)
 			code = set_standby(job, "reboot", false);
 	}
-	errand_group_leave(&job->claim); /* catching up may take hours */
+	gate_leave(job, code); /* catching up may take hours */
 	return code;
 }
 
@@ -522,17 +526,20 @@ static enum exit_code need_host(struct job *job, const char *host)
 	return job_need_online(job, host);
 }
 
-static enum exit_code run(const struct vt_call *call, struct standby s,
+static enum exit_code run(const struct vt_call *call, enum vt_job_kind kind, struct standby s,
 			  enum exit_code (*change)(struct standby *s))
 {
 	struct job *job = &s.job;
 	const char *const self[] = {job->self, NULL};
-	*job = (struct job){.cmd = call->cmd, .subject = "this host"};
+	if (gate_open(job, call, kind) != EX_DONE)
+		return EX_BAD_USAGE;
+	job->subject = "this host";
+	job->dry_run = s.dry_run;
 	s.hosts = call->arguments > 0 ? call->argument : self;
 	enum exit_code code = job_begin(job);
 	for (const char *const *host = s.hosts; *host && code == EX_DONE; host++)
 		code = need_host(job, *host);
-	if (code != EX_DONE)
+	if (code != EX_DONE || job_detach(job, &code))
 		return job_end(job, code);
 	s.count = vt_unit_files(VT_UNIT_DIR, &s.units);
 	if (s.count < 0)
@@ -544,7 +551,7 @@ static enum exit_code run(const struct vt_call *call, struct standby s,
 		code = change(&s);
 	free(s.ahead);
 	vt_unit_files_free(s.units, s.count);
-	return job_end(job, code);
+	return gate_close(job, code);
 }
 
 enum exit_code standby_command(const struct vt_call *call)
@@ -554,12 +561,12 @@ enum exit_code standby_command(const struct vt_call *call)
 				  .restart = vt_given(call, "restart")};
 	if (s.live && s.restart)
 		return vt_error(EX_BAD_USAGE, "give --live or --restart, not both");
-	return run(call, s, enter);
+	return run(call, VT_JOB_STANDBY, s, enter);
 }
 
 enum exit_code unstandby_command(const struct vt_call *call)
 {
-	return run(call, (struct standby){.dry_run = false}, leave);
+	return run(call, VT_JOB_UNSTANDBY, (struct standby){.dry_run = false}, leave);
 }
 
 const char standby_help[] =

@@ -47,7 +47,8 @@ static int read_here(struct log *l)
 	FILE *out = open_memstream(&l->here.text, &len);
 	int rc = -ENOMEM;
 	if (out) {
-		rc = vt_unit_log_print(l->unit, l->lines, &l->here.mark, out);
+		rc = vt_unit_log_print(l->unit[0] ? l->unit : VT_JOBS_LOG, l->lines, &l->here.mark,
+				       out);
 		if (fclose(out) != 0)
 			rc = -ENOMEM;
 	}
@@ -55,14 +56,30 @@ static int read_here(struct log *l)
 	return rc;
 }
 
+/* A job may be about the site, or about a unit that does not exist yet or any more. */
+static bool find_hosts_without_unit(struct log *l)
+{
+	struct job job = {.subject = l->unit};
+	bool known = job_begin_without_cluster(&job) == EX_DONE && job.self[0] &&
+		     job_refresh(&job) && job_other_node(&job);
+	if (known)
+		g_strlcpy(l->here.host, job.self, sizeof l->here.host);
+	if (known && !l->local)
+		g_strlcpy(l->there.host, job.other, sizeof l->there.host);
+	bool is_member = known && job_is_online(&job, job.other);
+	job_end(&job, EX_DONE);
+	return is_member;
+}
+
 /* Fills in the hosts' names. Returns true if the other host is in the cluster. */
 static bool find_hosts(struct log *l)
 {
 	struct status_overview overview;
-	const struct status_unit *unit =
-	    status_overview(&overview, l->unit, ANSWER_TIMEOUT_MS, NULL);
+	const struct status_unit *unit = NULL;
+	if (l->unit[0])
+		unit = status_overview(&overview, l->unit, ANSWER_TIMEOUT_MS, NULL);
 	if (!unit)
-		return false;
+		return find_hosts_without_unit(l);
 	snprintf(l->here.host, sizeof l->here.host, "%s", unit->host[0].name);
 	if (!l->local && l->here.host[0])
 		snprintf(l->there.host, sizeof l->there.host, "%s", unit->host[1].name);
@@ -242,7 +259,7 @@ static enum exit_code show(struct log *l)
 		if (rc == 0 || rc == -ENOENT)
 			read_there(l);
 		/* If the file is missing in a later round, it is just being rotated. */
-		if (rc == -ENOENT && (!first || has_more(&l->there)))
+		if (rc == -ENOENT && (!first || !l->unit[0] || has_more(&l->there)))
 			rc = 0;
 		if (rc == 0)
 			print(l, first);
@@ -269,7 +286,7 @@ static bool parse_lines(const char *text, unsigned long *out)
 
 enum exit_code log_command(const struct vt_call *call)
 {
-	struct log l = {.unit = call->unit,
+	struct log l = {.unit = call->unit ? call->unit : "",
 			.follow = vt_given(call, "follow"),
 			.json = vt_given(call, "json"),
 			.local = vt_given(call, "local")};
@@ -282,8 +299,9 @@ enum exit_code log_command(const struct vt_call *call)
 }
 
 const char log_help[] =
-    "Usage: vmtwin log UNIT [-n LINES] [-f] [--local] [--json]\n\n"
-    "What happened to the unit on both hosts, in the order of time (UTC).\n\n"
+    "Usage: vmtwin log [UNIT] [-n LINES] [-f] [--local] [--json]\n\n"
+    "What happened to the unit on both hosts, in the order of time (UTC). Without UNIT it shows\n"
+    "the beginning and end of each job.\n\n"
     "  -n, --lines LINES   print the last LINES lines (default: 50)\n"
     "  -f, --follow        wait for new lines and print them, until interrupted\n"
     "  --local             only this host's lines, without its name\n"

@@ -18,9 +18,9 @@
 #include "commands/job/beneath.h"
 #include "commands/inspect/verify.h"
 #include "vm/running/qemu_proc.h"
-#include "commands/job/job.h"
 #include "vm/unit/dirs.h"
 #include "protocol/wire/compare.h"
+#include "commands/job/gate.h"
 
 struct undo {
 	struct job job;
@@ -145,10 +145,9 @@ static enum exit_code undo_all(struct undo *u, struct dirent **records, int coun
 	puts("These ranges will get those bytes again on both hosts, unless they were written "
 	     "since.");
 	code = ask_confirmation(u->conf.name, yes);
-	if (code == EX_DONE)
-		code = job_claim(&u->job, u->conf.name);
-	if (code == EX_DONE)
-		code = need_stopped_here(u);
+	if (code != EX_DONE || job_detach(&u->job, &code) || !gate_pass(&u->job, &code))
+		return code;
+	code = need_stopped_here(u);
 	if (code != EX_DONE)
 		return code;
 	u->unit = open(u->conf.directory, O_PATH | O_CLOEXEC);
@@ -173,7 +172,8 @@ enum exit_code verification_undo(const struct vt_call *call, const struct verifi
 	if (code != EX_DONE)
 		return code;
 	vt_unitconf_load(&u.conf, kept->unit_dir, call->unit, NULL);
-	u.job = (struct job){.cmd = call->cmd, .subject = call->unit};
+	if (gate_open(&u.job, call, VT_JOB_UNDO_REPAIR) != EX_DONE)
+		return EX_BAD_USAGE;
 	u.kept = open(path, O_PATH | O_CLOEXEC);
 	int count = scandir(path, &records, is_record, versionsort);
 	code = job_begin_without_cluster(&u.job);
@@ -188,5 +188,5 @@ enum exit_code verification_undo(const struct vt_call *call, const struct verifi
 		free(records[--count]);
 	free(records);
 	close(u.kept);
-	return job_end(&u.job, code);
+	return gate_close(&u.job, code);
 }

@@ -13,6 +13,7 @@
 #include "crm-config/site/change/apply.h"
 #include "crm-config/site/change/remove.h"
 #include "vm/unit/dirs.h"
+#include "commands/job/phase.h"
 
 enum exit_code draft_begin(const struct job *job, struct draft *draft, const char *unit)
 {
@@ -103,4 +104,25 @@ enum exit_code job_remove(struct job *job, bool dry_run)
 	if (!done)
 		return refuse(job, &fail);
 	return EX_DONE;
+}
+
+/* Ctrl-C during the guest's shutdown may mean that this is the wrong VM. */
+enum exit_code job_leave_cluster(struct job *job, enum vt_job_phase phase)
+{
+	static char way_back[VT_JOB_TEXT];
+	const struct pacemaker_resource *vm =
+	    vm_find(job->crm, job->unit, job->conf.name[0] ? job->conf.domain : job->unit);
+	job->vm = vm ? *vm : (struct pacemaker_resource){.disabled = true};
+	job->record.starts = job_starts_vm(job);
+	if (job_phase(job, phase) != EX_DONE)
+		return EX_FAILED;
+	vt_message(way_back, sizeof way_back,
+		   "no file was touched yet. To go on, run the command again. To keep the VM "
+		   "protected, run `%s`",
+		   VT_SHELL("vmtwin", "protect", job->unit));
+	job->changed = true;
+	job_set_interrupt_message(way_back);
+	if (job->vm.node[0] && job->vm.managed && job_start_or_stop_vm(job, JOB_OFF) != EX_DONE)
+		return EX_FAILED;
+	return job_remove(job, false);
 }

@@ -39,5 +39,10 @@ enum exit_code job_add(struct job *job, const char *unit, bool stays_off);
  * possible. Returns an exit code.
  */
 enum exit_code job_remove(struct job *job, bool dry_run);
+/*
+ * Enters the phase, shuts the VM down, and removes its unit from the cluster. Ctrl-C ends that, and
+ * says how to keep the VM. Returns an exit code.
+ */
+enum exit_code job_leave_cluster(struct job *job, enum vt_job_phase phase);
 
 #endif

@@ -16,7 +16,7 @@
 #include "base/text/advice.h"
 #include "base/report/versions.h"
 #include "protocol/ipc/client.h"
-#include "commands/job/job.h"
+#include "commands/job/detached.h"
 
 #define ANSWER_MS 5000
 #define LINE_MAX_BYTES 8192
@@ -47,6 +47,10 @@ void job_begin_change(struct job *job)
 {
 	job->changed = true;
 	job_set_interrupt_message(JOB_HALF_DONE);
+	if (!job_is_detached())
+		return;
+	signal(SIGINT, SIG_IGN);
+	detached_allow_cancel(false);
 }
 
 void job_print(const struct job *job, const char *fmt, ...)
@@ -61,22 +65,34 @@ void job_print(const struct job *job, const char *fmt, ...)
 
 static const char *volatile if_interrupted;
 
-static void on_interrupt(int signal_number)
+/* This may be called from a signal handler. */
+void job_end_by_interrupt(const char *text)
 {
 	static const char word[] = "\ninterrupted: ";
-	const char *text = if_interrupted;
-	bool ignored = write(STDERR_FILENO, word, sizeof word - 1) > 0 &&
+	sigset_t ctrl_c;
+	bool ignored = text && write(STDERR_FILENO, word, sizeof word - 1) > 0 &&
 		       write(STDERR_FILENO, text, strlen(text)) > 0 &&
 		       write(STDERR_FILENO, "\n", 1) > 0;
 	(void)ignored;
-	signal(signal_number, SIG_DFL);
-	raise(signal_number);
+	sigemptyset(&ctrl_c);
+	sigaddset(&ctrl_c, SIGINT);
+	signal(SIGINT, SIG_DFL);
+	sigprocmask(SIG_UNBLOCK, &ctrl_c, NULL);
+	raise(SIGINT);
+	_exit(EX_FAILED);
+}
+
+static void on_interrupt(int signal_number)
+{
+	(void)signal_number;
+	job_end_by_interrupt(if_interrupted);
 }
 
 void job_set_interrupt_message(const char *text)
 {
 	if_interrupted = text;
 	signal(SIGINT, on_interrupt);
+	detached_allow_cancel(true);
 }
 
 /* ---- the cluster ----------------------------------------------------------------------------- */
@@ -174,7 +190,8 @@ enum exit_code job_lock(struct job *job, const char *unit)
 	enum job_lock_result lock = job_try_lock(job, unit);
 	if (lock != JOB_LOCK_BUSY)
 		return lock == JOB_LOCK_TAKEN ? EX_DONE : EX_FAILED;
-	job_print(job, "waiting for another vmtwin command on %s to end", job->self);
+	job_print(job, "waiting for another vmtwin command on %s to end, for at most %d minutes",
+		  job->self, JOB_GUEST_MS / 60000);
 	uint64_t end_ns = vt_boottime_in_ms(JOB_GUEST_MS);
 	lock = job_try_lock(job, unit);
 	while (lock == JOB_LOCK_BUSY) {
@@ -197,12 +214,13 @@ void job_unlock(struct job *job)
 	job->lock = 0;
 }
 
-static enum exit_code wait_for_steps(struct job *job, const char *unit)
+enum exit_code job_wait_for_steps(struct job *job, const char *unit)
 {
 	char step[CLAIM_NAME_MAX];
 	if (claim_find(CLAIM_OF_STEP, unit, step) != 1)
 		return EX_DONE;
-	job_print(job, "waiting for what an earlier command has begun: %s", step);
+	job_print(job, "waiting for what an earlier command has begun, for at most %d minutes: %s",
+		  JOB_MOVE_MS / 60000, step);
 	uint64_t end_ns = vt_boottime_in_ms(JOB_MOVE_MS);
 	/* The last pause lets the status catch up. */
 	for (bool runs = true; runs; poll(NULL, 0, JOB_POLL_MS)) {
@@ -212,17 +230,6 @@ static enum exit_code wait_for_steps(struct job *job, const char *unit)
 	}
 	job_refresh(job);
 	return EX_DONE;
-}
-
-enum exit_code job_claim(struct job *job, const char *unit)
-{
-	char holder[CLAIM_NAME_MAX];
-	struct vt_fail fail = {0};
-	vt_message(holder, sizeof holder, "%s %s, typed on %s", job->cmd->name, job->subject,
-		   job->self);
-	if (claim_take(&job->claim, unit, holder, &fail) != 0)
-		return job_fail(job, "%s", fail.text);
-	return wait_for_steps(job, unit);
 }
 
 void job_become_step(struct job *job)
@@ -245,6 +252,8 @@ bool job_is_unit_unclaimed(const char *unit)
 enum exit_code job_end(struct job *job, enum exit_code code)
 {
 	errand_group_leave(&job->claim);
+	if (job->conn)
+		virConnectClose(job->conn);
 	free(job->site);
 	job_unlock(job);
 	free(job->crm);
@@ -255,6 +264,12 @@ enum exit_code job_end(struct job *job, enum exit_code code)
 const struct pacemaker_node *job_node(const struct job *job, const char *host)
 {
 	return pacemaker_node(job->crm, host);
+}
+
+bool job_is_online(const struct job *job, const char *host)
+{
+	const struct pacemaker_node *node = host && job->crm ? job_node(job, host) : NULL;
+	return node && node->online;
 }
 
 enum exit_code job_need_online(const struct job *job, const char *host)
@@ -332,6 +347,15 @@ enum exit_code job_find_vm(const struct job *job, const char *unit, struct vt_un
 	return EX_DONE;
 }
 
+enum exit_code job_find_own_vm(struct job *job)
+{
+	const struct pacemaker_resource *vm = NULL;
+	enum exit_code code = job_find_vm(job, job->unit, &job->conf, &vm);
+	if (vm)
+		job->vm = *vm;
+	return code;
+}
+
 /* ---- other programs -------------------------------------------------------------------------- */
 
 static void cut_newlines(char *text)
@@ -389,4 +413,18 @@ enum exit_code job_errand(struct job *job, const struct errand *errand)
 		return code == 0 ? EX_DONE : EX_FAILED;
 	cut_newlines(job->output);
 	return job_fail(job, "on %s: %s", errand->host, job->output);
+}
+
+int job_try_peer(struct job *job, const char *what, const char *unit)
+{
+	const char *other = job_other_node(job);
+	if (!job_is_online(job, other))
+		return -ENOTCONN;
+	return errand_ask_into(ERRAND(other, what, unit, .timeout_ms = ANSWER_MS), job->output,
+			       JOB_OUTPUT_MAX);
+}
+
+bool job_ask_peer(struct job *job, const char *what, const char *unit)
+{
+	return job_try_peer(job, what, unit) == 0;
 }

@@ -1,11 +1,13 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * The shared parts of jobs. A job is a command that does a whole task, and can be typed on either
- * host. It reaches the other host through errands. Jobs store no state: each examines what exists,
- * so running a killed command again finishes it.
+ * host. It reaches the other host through errands. gate.h lets it begin.
  */
 #ifndef VMTWIN_COMMANDS_JOB_JOB_H
 #define VMTWIN_COMMANDS_JOB_JOB_H
+
+#include <glib.h>
+#include <libvirt/libvirt.h>
 
 #include "base/report/move_time.h"
 #include "base/report/progress.h"
@@ -19,6 +21,7 @@
 #include "monitoring/status/live.h"
 #include "monitoring/status/sample.h"
 #include "commands/command.h"
+#include "vm/job/record.h"
 
 #define JOB_CALL_MS 120000			  /* timeout of a program that waits for no guest */
 #define JOB_GUEST_MS (20 * 60 * 1000)		  /* as long as a guest may take to shut down */
@@ -49,6 +52,21 @@ struct job {
 	struct status_sample *site; /* from the last job_survey(), or NULL before the first */
 	struct errand_group claim;
 	int lock; /* the descriptor of job_lock(), or 0 if no lock is held */
+	char primary[VT_HOST_NAME_MAX + 1]; /* from job_find_primary(); "" if there is none */
+
+	/* The gate fills these in. */
+	enum vt_job_kind kind;
+	const char *unit; /* "" for a job of the site */
+	bool dry_run, force;
+	bool confirmed;		      /* a person has agreed, or has given --yes */
+	struct vt_unitconf conf;      /* all zeros if this host does not have the unit */
+	struct pacemaker_resource vm; /* with VT_NEEDS_VM */
+	virConnectPtr conn;	      /* with VT_NEEDS_LIBVIRT */
+	struct job_record earlier;    /* that the unit had */
+	enum vt_gate_verdict verdict; /* about that */
+	struct job_record record;     /* this job's own */
+	bool passed, has_written;     /* the gate; its record */
+	bool awaits_status;	      /* the command ends only when status shows its result */
 };
 
 /* ---- job.c ---- */
@@ -81,13 +99,8 @@ enum job_lock_result {
 enum job_lock_result job_try_lock(struct job *job, const char *unit);
 /* Releases the job's lock, if it holds one. */
 void job_unlock(struct job *job);
-/*
- * Claims `unit`, or all units if it is "", until the job ends, and then waits for the steps that
- * killed jobs have left running. Returns an exit code; it fails if a job on either host has a
- * conflicting claim. Commands that may be needed in an emergency claim nothing, so they are never
- * refused.
- */
-enum exit_code job_claim(struct job *job, const char *unit);
+/* Waits for the steps that killed jobs have left running on the unit. Returns an exit code. */
+enum exit_code job_wait_for_steps(struct job *job, const char *unit);
 /*
  * Marks this process as a step that moves the VM of job->subject, and that continues if its command
  * is killed. The mark replaces the command's claim in job->claim.
@@ -110,7 +123,12 @@ enum exit_code job_fail(const struct job *job, const char *fmt, ...)
 enum exit_code job_finish_cluster_change(struct job *job, int rc, const struct vt_fail *fail);
 /* Sets the message that Ctrl-C prints before it ends the process. The text is not copied. */
 void job_set_interrupt_message(const char *text);
-/* Records that changes begin: a later failure or Ctrl-C reports the job as half done. */
+/* Prints such a message, unless it is NULL, and ends the process as Ctrl-C does. */
+_Noreturn void job_end_by_interrupt(const char *text);
+/*
+ * Records that changes begin: a later failure reports the job as half done. Ctrl-C no longer ends a
+ * detached job.
+ */
 void job_begin_change(struct job *job);
 /* Prints a line on standard output, with job->subject as its prefix. */
 void job_print(const struct job *job, const char *fmt, ...) __attribute__((format(printf, 2, 3)));
@@ -141,8 +159,18 @@ int job_try_errand(struct job *job, const struct errand *errand);
  */
 enum exit_code job_errand(struct job *job, const struct errand *errand);
 
+/*
+ * Runs an errand that only looks on the other host, and stores its output in job->output. Prints
+ * nothing. Returns its exit status, or a negative errno if that host is away or does not answer.
+ */
+int job_try_peer(struct job *job, const char *what, const char *unit);
+/* Returns true if job_try_peer() has succeeded. */
+bool job_ask_peer(struct job *job, const char *what, const char *unit);
+
 /* Returns the host's node in job->crm, or NULL if the cluster has no such host. */
 const struct pacemaker_node *job_node(const struct job *job, const char *host);
+/* Returns true if job->crm has the host online. The host may be NULL. */
+bool job_is_online(const struct job *job, const char *host);
 /* Returns EX_DONE if job->crm has the host online and clean, or EX_FAILED after printing why. */
 enum exit_code job_need_online(const struct job *job, const char *host);
 /*
@@ -164,6 +192,8 @@ bool job_has_mirror(const struct job *job, const char *unit, bool *disabled);
  */
 enum exit_code job_find_vm(const struct job *job, const char *unit, struct vt_unitconf *conf,
 			   const struct pacemaker_resource **vm);
+/* Does the same for job->unit, into job->conf and job->vm. */
+enum exit_code job_find_own_vm(struct job *job);
 
 /* ---- wait.c ---- */
 
@@ -178,11 +208,15 @@ int job_survey(struct job *job, const char *unit, struct vt_fail *fail);
  */
 const struct status_unit *job_overview(struct status_overview *overview, const char *unit);
 
+/* Stores in job->primary which host can write the files of job->unit now. */
+void job_find_primary(struct job *job);
+/* Returns true if that is this host. */
+bool job_is_at_primary(const struct job *job);
 /*
- * Stores in `host` the name of the host that can write the files of the unit job->subject now.
- * Returns EX_DONE, or EX_FAILED after printing an error if there is none.
+ * Makes both hosts check their readiness again, since somebody may have just changed one of them.
+ * They check all units. If `waits`, it waits a limited time for the result of `unit`.
  */
-enum exit_code job_find_primary(const struct job *job, char host[VT_HOST_NAME_MAX + 1]);
+void job_refresh_status(const char *unit, bool waits);
 
 /* The options and results of a wait. */
 struct job_waiting {
@@ -227,14 +261,24 @@ void job_bar_show(struct job_bar *bar, const char *subject, const struct vt_prog
 /* Erases the bar from the terminal. Call it before printing anything else. */
 void job_bar_end(struct job_bar *bar);
 
-/* ---- start_stop.c ---- */
+/* ---- switch_vm.c ---- */
 
 /*
- * Makes the cluster start (JOB_RUNS) or stop (JOB_OFF) the VM of job->subject, and waits for that.
- * `vm` must point to a copy of its resource, because job->crm is replaced. Returns an exit code.
+ * Makes the cluster start (JOB_RUNS) or stop (JOB_OFF) the VM job->vm, and waits for that. Returns
+ * an exit code.
  */
-enum exit_code job_start_or_stop_vm(struct job *job, const struct pacemaker_resource *vm,
-				    enum job_goal goal);
+enum exit_code job_start_or_stop_vm(struct job *job, enum job_goal goal);
+
+/*
+ * Enters a phase in which the VM's files are replaced, once the VM is off. Returns an exit code: a
+ * start that was ordered just before may not have seen that phase.
+ */
+enum exit_code job_enter_with_vm_off(struct job *job, enum vt_job_phase phase);
+/*
+ * Enters the last phase of such a job. It starts the VM if that is to run, and else gives libvirt
+ * the new definition, which a person may edit next. Returns an exit code.
+ */
+enum exit_code job_start_again(struct job *job, enum vt_job_phase phase);
 
 /* ---- relay.c ---- */
 
@@ -242,6 +286,8 @@ enum exit_code job_start_or_stop_vm(struct job *job, const struct pacemaker_reso
 bool job_is_relayed(void);
 /* Runs `vmtwin WORDS` on that host, prints its output as it comes, and returns its exit code. */
 enum exit_code job_relay(struct job *job, const char *host, const char *const words[]);
+/* Does the same for a whole job, to which it passes Ctrl-C on. */
+enum exit_code job_relay_job(struct job *job, const char *host, const char *const words[]);
 /* The state of a relayed command, for callers that do other work while it runs. */
 struct job_relay {
 	struct errand_group group; /* until job_relay_follow() has returned false */

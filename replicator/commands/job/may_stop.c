@@ -6,10 +6,8 @@
 
 #include "base/os/domain_files.h"
 #include "base/paths.h"
-#include "vm/disks/restoring.h"
 #include "vm/running/connect.h"
 #include "vm/running/only_copy.h"
-#include "commands/job/mover.h"
 #include "commands/job/rules.h"
 
 /*
@@ -27,8 +25,7 @@ static bool find_host(const struct job *job, const char *name, char host[VT_HOST
 		    (found[0] || unit->host[i].vm_runs == 1))
 			found = unit->host[i].name;
 	snprintf(host, VT_HOST_NAME_MAX + 1, "%s", found);
-	const struct pacemaker_node *node = job_node(job, host);
-	return node && node->online;
+	return job_is_online(job, host);
 }
 
 /* Runs an errand, and returns what errand_ask() would. job->output gets the reason. */
@@ -74,7 +71,8 @@ enum exit_code job_may_stop(struct job *job, const struct job_stop *stop)
 	int answer = 0;
 	if (!stop->backup)
 		answer = ask(job, ERRAND(host, "may-stop", stop->unit));
-	if (stop_is_refused(answer, stop->starts && !stop->judged))
+	/* Without libvirt, the guest would be ended without a shutdown. */
+	if (stop_is_refused(answer, !stop->judged && (stop->starts || answer >= 0)))
 		return refuse(job, stop,
 			      answer == VT_READY_EXIT_NO ? "a stop of the VM would lose data"
 							 : "the VM cannot be checked");
@@ -122,32 +120,4 @@ bool job_warn_of_data_loss(struct job *job, const char *host, const char *unit)
 	for (char *rest = job->output; code == VT_READY_EXIT_NO && rest && *rest;)
 		job_print(job, "WARNING: this loses data: %s", strsep(&rest, "\n"));
 	return code == VT_READY_EXIT_NO;
-}
-
-/*
- * Returns the name of the job that is half done in the newest copy, or NULL if none is known. An
- * outdated copy proves nothing: it may lack the mark, or still have one that was removed.
- */
-static const char *find_unfinished(const struct vt_unitconf *conf)
-{
-	struct status_overview overview;
-	const struct status_unit *unit = job_overview(&overview, conf->name);
-	if (!unit)
-		return NULL;
-	if (unit->host[0].uptodate == 1)
-		return vm_unfinished_job(VT_WORD("%s/data", conf->store));
-	if (unit->host[1].gone || unit->host[1].uptodate != 1)
-		return NULL;
-	mover_refresh(conf->name);
-	unit = job_overview(&overview, conf->name);
-	return unit ? vt_ready_unfinished_job(&unit->host[1].ready) : NULL;
-}
-
-enum exit_code job_need_finished(const struct job *job, const struct vt_unitconf *conf)
-{
-	const char *unfinished = find_unfinished(conf);
-	if (!unfinished)
-		return EX_DONE;
-	return job_fail(job, "its %s is half done; to finish it, run `%s`", unfinished,
-			VT_SHELL("vmtwin", unfinished, conf->name));
 }

@@ -42,11 +42,5 @@ enum exit_code job_may_stop_plain(struct job *job, const char *domain);
  * there if `unit` is "". It refuses nothing. Returns true if data would be lost.
  */
 bool job_warn_of_data_loss(struct job *job, const char *host, const char *unit);
-/*
- * Checks that no restore or revert of the unit is half done, so that its files make one VM. If this
- * host's copy is outdated, the other host's report counts. Returns EX_FAILED after printing how to
- * finish that job. Otherwise returns EX_DONE, also if no host with the newest copy can tell.
- */
-enum exit_code job_need_finished(const struct job *job, const struct vt_unitconf *conf);
 
 #endif

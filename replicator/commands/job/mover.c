@@ -16,8 +16,6 @@
 #include "cluster/pacemaker/change.h"
 #include "cluster/pacemaker/forecast.h"
 
-#define FRESH_MS 20000 /* the wait for both hosts' readiness; then the last result applies */
-#define FRESH_POLL_MS 100
 #define OFF_MS 5000	 /* for so long a VM is off before Pacemaker is asked what it intends */
 #define LIFETIME "PT30M" /* of a constraint, in case this host dies: longer than JOB_GUEST_MS */
 /*
@@ -27,20 +25,6 @@
 #define AHEAD_MAX 4
 
 /* ---- before ---------------------------------------------------------------------------------- */
-
-void mover_refresh(const char *unit)
-{
-	struct status_overview overview;
-	if (status_ask_fresh(unit, NULL) != 0)
-		return;
-	uint64_t end_ns = vt_boottime_in_ms(FRESH_MS);
-	while (vt_boottime_ns() < end_ns) {
-		const struct status_unit *now = job_overview(&overview, unit);
-		if (!now || status_is_fresh(now))
-			return;
-		poll(NULL, 0, FRESH_POLL_MS);
-	}
-}
 
 bool mover_would_return(const struct mover *m, const char *unit)
 {

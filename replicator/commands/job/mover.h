@@ -32,11 +32,6 @@ struct mover {
 	struct mover_vm vm[VT_UNITS_MAX];
 };
 
-/*
- * Makes both hosts check their readiness again, since somebody may have just changed one of them,
- * and waits a limited time for the result of `unit`. They check all units, whichever is named.
- */
-void mover_refresh(const char *unit);
 /* Returns true if the unit's file prefers the host m->from, so the VM would return at once. */
 bool mover_would_return(const struct mover *m, const char *unit);
 /*

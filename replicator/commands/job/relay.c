@@ -5,6 +5,7 @@
  */
 #include <inttypes.h>
 #include <poll.h>
+#include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -13,7 +14,7 @@
 #include "protocol/wire/errand.h"
 
 #define WORDS_BYTES_MAX 4096
-#define FOLLOW_MS 500
+#define FOLLOW_MS 200
 
 bool job_is_relayed(void)
 {
@@ -62,8 +63,21 @@ bool job_relay_follow(struct job *job, struct job_relay *r, struct job_bar *bar)
 	return false;
 }
 
-enum exit_code job_relay(struct job *job, const char *host, const char *const words[])
+/* Release 0.5.0 does not know this errand. */
+static void pass_interrupt_on(struct job *job, struct job_relay *r)
 {
+	const struct errand *errand =
+	    ERRAND(r->host, "interrupt", "", .text = VT_WORD("%" PRIu64, r->id),
+		   .group = &r->group);
+	if (errand_ask_into(errand, job->output, JOB_OUTPUT_MAX) != 0)
+		job_end_by_interrupt("the job goes on on the other host; see `vmtwin status`");
+}
+
+/* Signals of the set are taken only between polls: they would make a call to corosync fail. */
+static enum exit_code relay(struct job *job, const char *host, const char *const words[],
+			    const sigset_t *passed_on)
+{
+	const struct timespec pause = {.tv_nsec = FOLLOW_MS * VT_NS_PER_MS};
 	struct job_relay r;
 	if (job_relay_begin(job, &r, host, words) != EX_DONE)
 		return EX_FAILED;
@@ -72,6 +86,28 @@ enum exit_code job_relay(struct job *job, const char *host, const char *const wo
 		size_t before = r.offset;
 		if (!job_relay_follow(job, &r, NULL))
 			return r.code;
-		poll(NULL, 0, r.offset > before ? 0 : FOLLOW_MS);
+		if (r.offset == before && sigtimedwait(passed_on, NULL, &pause) > 0)
+			pass_interrupt_on(job, &r);
 	}
+}
+
+enum exit_code job_relay(struct job *job, const char *host, const char *const words[])
+{
+	sigset_t none;
+	sigemptyset(&none);
+	return relay(job, host, words, &none);
+}
+
+enum exit_code job_relay_job(struct job *job, const char *host, const char *const words[])
+{
+	sigset_t ctrl_c, mask;
+	sigemptyset(&ctrl_c);
+	sigaddset(&ctrl_c, SIGINT);
+	sigprocmask(SIG_BLOCK, &ctrl_c, &mask);
+	enum exit_code code = relay(job, host, words, &ctrl_c);
+	if (code == ERRAND_INTERRUPTED)
+		job_end_by_interrupt(NULL);
+	sigtimedwait(&ctrl_c, NULL, &(struct timespec){0}); /* too late: the job has ended */
+	sigprocmask(SIG_SETMASK, &mask, NULL);
+	return code;
 }

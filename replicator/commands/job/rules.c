@@ -4,6 +4,8 @@
 #include <string.h>
 
 #include "base/report/ready.h"
+#include "protocol/core/eralog.h"
+#include "protocol/core/newest.h"
 
 enum protect_step protect_decide(const struct protect_facts *facts)
 {
@@ -27,23 +29,44 @@ enum protect_copy_step protect_copy_decide(const struct protect_copy_facts *fact
 	return facts->switching ? COPY_ASK : COPY_REMOVE;
 }
 
-enum unprotect_copy unprotect_copy_of(const char *answer)
+static bool is_unreadable(const struct unit_history *history)
 {
-	if (strcmp(answer, "nothing\n") == 0)
-		return COPY_NOTHING;
-	if (strcmp(answer, "ahead\n") == 0)
-		return COPY_AHEAD;
-	return strcmp(answer, "old\n") == 0 ? COPY_OLD : COPY_MAY_BE_NEWEST;
+	return history->files == UNIT_FILES_IN_STORE && history->durable.standing == 0;
 }
 
-bool unprotect_is_leftover(enum unprotect_copy copy, bool other_has_files)
+/* Files outside of a store are the VM's own, if no store has better ones. */
+static enum unprotect_keeper keeper_outside(const struct unit_history *here,
+					    const struct unit_history *there,
+					    enum unprotect_keeper otherwise)
 {
-	return copy == COPY_NOTHING || (copy == COPY_OLD && other_has_files);
+	bool is_here = here->files == UNIT_FILES_OUTSIDE;
+	if (is_here == (there->files == UNIT_FILES_OUTSIDE))
+		return otherwise;
+	return is_here ? KEEPER_HERE : KEEPER_THERE;
 }
 
-bool unprotect_is_behind(enum unprotect_copy copy, enum unprotect_copy other)
+enum unprotect_keeper unprotect_choose(const struct unit_history *here,
+				       const struct unit_history *there, unsigned slot)
 {
-	return copy != COPY_AHEAD && other == COPY_AHEAD;
+	bool has_store = here->files == UNIT_FILES_IN_STORE || there->files == UNIT_FILES_IN_STORE;
+	bool wrote_last = core_eralog_last_writer(&here->durable.log) == slot;
+	if (is_unreadable(here) || is_unreadable(there))
+		return KEEPER_UNUSABLE;
+	switch (core_newest_copy(&here->durable, &there->durable)) {
+	case CORE_NEWEST_A:
+		return KEEPER_HERE;
+	case CORE_NEWEST_B:
+		return KEEPER_THERE;
+	case CORE_NEWEST_EITHER:
+		return keeper_outside(here, there, wrote_last ? KEEPER_HERE : KEEPER_THERE);
+	case CORE_NEWEST_FORK:
+		return KEEPER_FORK;
+	case CORE_NEWEST_NEITHER:
+		break;
+	}
+	if (!has_store)
+		return KEEPER_NOBODY;
+	return keeper_outside(here, there, KEEPER_UNUSABLE);
 }
 
 /* Pacemaker spreads resources evenly, so it may move a fence device whenever it moves a VM. */

@@ -5,6 +5,7 @@
 
 #include "base/conf/unitconf.h"
 #include "cluster/pacemaker/forecast.h"
+#include "vm/unit/history.h"
 
 struct protect_facts {
 	bool is_unit, drbd;
@@ -40,22 +41,16 @@ enum protect_copy_step {
 /* Returns what has to be done with a disk's copy that an interrupted run has left. */
 enum protect_copy_step protect_copy_decide(const struct protect_copy_facts *facts);
 
-/* What a host's store holds, by the answer to the errand "copy". */
-enum unprotect_copy {
-	COPY_MAY_BE_NEWEST,
-	COPY_AHEAD, /* known to be newer than the other host's */
-	COPY_OLD,
-	COPY_NOTHING,
+enum unprotect_keeper {
+	KEEPER_HERE,
+	KEEPER_THERE,
+	KEEPER_NOBODY,	 /* the unit never got the VM's files */
+	KEEPER_FORK,	 /* a person must decide */
+	KEEPER_UNUSABLE, /* a store has files, but none is known to have all data */
 };
-/* Parses the output of the errand "copy". Returns COPY_MAY_BE_NEWEST for any unknown text. */
-enum unprotect_copy unprotect_copy_of(const char *answer);
-/*
- * Returns true if a unit that only one host still has may be removed without giving its VM back to
- * libvirt: its store holds nothing, or holds an old copy while the other host has the files.
- */
-bool unprotect_is_leftover(enum unprotect_copy copy, bool other_has_files);
-/* Returns true if only the other host's copy is known to be ahead, so that this one is older. */
-bool unprotect_is_behind(enum unprotect_copy copy, enum unprotect_copy other);
+/* Returns which host's copy `vmtwin unprotect` keeps. `slot` is this host's, as in the era log. */
+enum unprotect_keeper unprotect_choose(const struct unit_history *here,
+				       const struct unit_history *there, unsigned slot);
 
 /*
  * Returns the first action of `plan` that interrupts a resource, or NULL if there is none or plan

@@ -11,9 +11,9 @@
 #include <unistd.h>
 
 #include "base/text/domain.h"
-#include "commands/job/job.h"
 #include "commands/job/progress_line.h"
 #include "cluster/pacemaker/change.h"
+#include "commands/job/detached.h"
 
 #define OVERVIEW_TIMEOUT_MS 5000
 /*
@@ -23,6 +23,7 @@
 #define IDLE_TIMEOUT_MS 30000
 /* The interval between two queries whether Pacemaker is idle. Each one runs its scheduler. */
 #define IDLE_ASK_MS 15000
+#define LONG_MS 5000
 #define BLIND_MS 60000 /* for vmtwind or Pacemaker to come back */
 #define SLOW_MS (JOB_SLOW_POLLS * JOB_POLL_MS)
 /*
@@ -33,6 +34,8 @@
 #define PAUSE_MAX_MS 5000
 #define SETBACKS_MAX 10
 #define BAR 20
+#define FRESH_MS 20000 /* the wait for both hosts' readiness; then the last result applies */
+#define FRESH_POLL_MS 100
 
 int job_survey(struct job *job, const char *unit, struct vt_fail *fail)
 {
@@ -70,6 +73,7 @@ void job_print_bmc_only_note(const char *unit)
 
 void job_bar_end(struct job_bar *bar)
 {
+	detached_show_progress("");
 	progress_line_clear(stdout, &bar->shown);
 }
 
@@ -78,14 +82,14 @@ void job_bar_show(struct job_bar *bar, const char *subject, const struct vt_prog
 	char words[VT_PROGRESS_TEXT];
 	long tenth = vt_progress_runs(now) ? now->percent / 10 + 1 : 0;
 	int done = (int)now->percent * BAR / 100;
+	const char *line = VT_WORD("%s: [%.*s%*s] %s", subject, done, "####################",
+				   BAR - done, "", vt_progress_text(now, words));
 	if (tenth == 0)
 		job_bar_end(bar);
-	else if (isatty(STDOUT_FILENO) == 1)
-		progress_line_draw(stdout, &bar->shown, "%s: [%.*s%*s] %s", subject, done,
-				   "####################", BAR - done, "",
-				   vt_progress_text(now, words));
+	else if (!detached_show_progress(line) && isatty(STDOUT_FILENO) == 1)
+		progress_line_draw(stdout, &bar->shown, "%s", line);
 	else if (tenth != bar->tenth)
-		printf("%s: copying, %s\n", subject, vt_progress_text(now, words));
+		printf("%s: copying, %s\n", subject, words);
 	bar->tenth = tenth;
 	fflush(stdout);
 }
@@ -93,6 +97,7 @@ void job_bar_show(struct job_bar *bar, const char *subject, const struct vt_prog
 struct course {
 	struct job_bar bar;
 	bool away, slow; /* it was reported that the host is away, or that the guest is slow */
+	bool is_long;	 /* nothing has happened for LONG_MS */
 	char state[VT_HOST_NAME_MAX + 32];
 	struct vt_progress resync;
 	unsigned setbacks; /* how often a resync has restarted, or the VM has stopped */
@@ -129,8 +134,21 @@ static void show_vm(struct course *c, const struct status_unit *unit)
 	c->change_ns = vt_boottime_ns();
 }
 
+/* Pacemaker begins nothing new while it waits for a guest. */
+static void show_slow_guest(const struct job_waiting *w, const struct status_unit *unit)
+{
+	const char *uuid = unit->host[status_row_of_vm(unit)].vm_uuid;
+	if (w->unit[0] && !w->shared && strcmp(w->unit, unit->name) != 0)
+		printf("%s: the cluster first waits for the shutdown of %s\n", w->unit, unit->name);
+	printf("%s: its guest has not shut down yet, and has %ld s left for that. To end it at "
+	       "once, run on %s: %s\n",
+	       unit->name, unit->vm.stop_s, unit->vm.host,
+	       VT_SHELL("virsh", "destroy", vt_domain(uuid, unit->domain)));
+}
+
 /* A guest that still has time to shut down, or whose memory is being sent, counts as progress. */
-static void show_stops(struct course *c, const struct status_list *list)
+static void show_stops(struct course *c, const struct job_waiting *w,
+		       const struct status_list *list)
 {
 	bool any = false, slow = ms_since(c->no_stop_ns) > SLOW_MS;
 	for (const struct status_unit *unit = list->unit; unit < list->unit + list->count; unit++) {
@@ -138,13 +156,7 @@ static void show_stops(struct course *c, const struct status_list *list)
 		if (status_moves(unit))
 			c->change_ns = vt_boottime_ns();
 		if (unit->vm.stop_s > 0 && slow && !c->slow)
-			printf("%s: its guest has not shut down yet; `vmtwin status` shows its "
-			       "time. "
-			       "To end it at once, run on %s: %s\n",
-			       unit->name, unit->vm.host,
-			       VT_SHELL("virsh", "destroy",
-					vt_domain(unit->host[status_row_of_vm(unit)].vm_uuid,
-						  unit->domain)));
+			show_slow_guest(w, unit);
 	}
 	c->slow = any && slow;
 	if (any)
@@ -182,7 +194,7 @@ static enum job_outcome judge(struct job *job, struct job_waiting *w, struct cou
 {
 	w->seen = status_find(&job->site->list, w->unit);
 	enum job_outcome outcome = job_evaluate_goal(&w->aim, w->seen, job->crm);
-	show_stops(c, &job->site->list);
+	show_stops(c, w, &job->site->list);
 	if (vt_boottime_ns() < w->booting_ns)
 		show_boot(c, job_node(job, w->aim.host));
 	if (!w->seen) {
@@ -216,7 +228,9 @@ static enum job_outcome poll_goal(struct job *job, struct job_waiting *w, struct
 	bool stuck = is_stuck(c);
 	uint64_t change_ns = c->change_ns;
 	w->seen = NULL;
-	int rc = job_survey(job, w->shared ? "" : w->unit, &w->fail);
+	/* Another unit may be the reason for a long wait. */
+	c->is_long |= ms_since(change_ns) > LONG_MS;
+	int rc = job_survey(job, w->shared || c->is_long ? "" : w->unit, &w->fail);
 	if (rc != 0) {
 		uint64_t limit_ms = rc == PACEMAKER_LATE ? JOB_GUEST_MS : BLIND_MS;
 		return ms_since(c->answer_ns) < limit_ms ? JOB_PENDING : JOB_MISSED;
@@ -269,15 +283,31 @@ enum exit_code job_wait(struct job *job, const char *unit, enum job_goal goal)
 	return job_wait_as(job, &(struct job_waiting){.unit = unit, .aim.goal = goal});
 }
 
-enum exit_code job_find_primary(const struct job *job, char host[VT_HOST_NAME_MAX + 1])
+void job_find_primary(struct job *job)
 {
 	struct status_overview overview;
-	const struct status_unit *unit = job_overview(&overview, job->subject);
-	for (int i = 0; unit && i < 2; i++)
-		if (status_is_primary(&unit->host[i]) && !unit->host[i].gone) {
-			snprintf(host, VT_HOST_NAME_MAX + 1, "%s", unit->host[i].name);
-			return EX_DONE;
-		}
-	return job_fail(job, "no host can write its files now; see `%s`",
-			VT_SHELL("vmtwin", "status", job->subject));
+	const struct status_unit *unit = job_overview(&overview, job->unit);
+	job->primary[0] = '\0';
+	for (int i = 2; unit && i-- > 0;)
+		if (status_is_primary(&unit->host[i]) && !unit->host[i].gone)
+			g_strlcpy(job->primary, unit->host[i].name, sizeof job->primary);
+}
+
+bool job_is_at_primary(const struct job *job)
+{
+	return job->primary[0] && strcmp(job->primary, job->self) == 0;
+}
+
+void job_refresh_status(const char *unit, bool waits)
+{
+	struct status_overview overview;
+	if (status_ask_fresh(unit, NULL) != 0 || !waits)
+		return;
+	uint64_t end_ns = vt_boottime_in_ms(FRESH_MS);
+	while (vt_boottime_ns() < end_ns) {
+		const struct status_unit *now = job_overview(&overview, unit);
+		if (!now || status_is_fresh(now))
+			return;
+		poll(NULL, 0, FRESH_POLL_MS);
+	}
 }

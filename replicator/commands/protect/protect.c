@@ -25,6 +25,10 @@
 #include "commands/job/rules.h"
 #include "vm/trial/record.h"
 #include "vm/unit/dirs.h"
+#include "cluster/pacemaker/change.h"
+#include "commands/job/copies.h"
+#include "commands/job/gate.h"
+#include "commands/job/phase.h"
 
 #define ASK_AGAIN_POLLS 5	    /* a guest that is booting misses the request to shut down */
 #define ADOPT_MS (24 * 3600 * 1000) /* it may copy images from another file system */
@@ -74,11 +78,9 @@ static enum exit_code relay(struct protect *p, const char *host)
 {
 	const char *words[WORDS_MAX] = {"protect", p->dry_run ? "--dry-run" : NULL};
 	add_words(p, words, "--to", p->job.self);
-	job_unlock(&p->job);
+	gate_step_back(&p->job);
 	job_print(&p->job, "is not on %s; asking %s", p->job.self, host);
-	if_interrupted(p, "is being protected by the other host, which goes on: it may be off for "
-			  "a moment, and the cluster starts it");
-	return job_relay(&p->job, host, words);
+	return job_relay_job(&p->job, host, words);
 }
 
 static enum exit_code ask_peer(struct protect *p, const char *what)
@@ -214,8 +216,6 @@ static enum exit_code shut_down(struct protect *p)
 {
 	struct job *job = &p->job;
 	uint64_t end_ns = vt_boottime_in_ms(JOB_GUEST_MS);
-	if_interrupted(p, "was told to shut down, so it is OFF or will be soon, and nothing starts "
-			  "it");
 	job_print(job, "shutting it down; the cluster starts it again");
 	for (unsigned polls = 0; runs(job); polls++) {
 		if (vt_boottime_ns() > end_ns)
@@ -248,7 +248,7 @@ bool protect_is_elsewhere(struct job *job, const char *vm)
 
 static enum exit_code apply(struct protect *p)
 {
-	if_interrupted(p, "is OFF, unless the cluster has got it just now");
+	job_begin_change(&p->job);
 	enum exit_code code = job_add(&p->job, p->unit, p->stays_off);
 	p->left_off &= code != EX_DONE;
 	return code;
@@ -281,6 +281,15 @@ static void print_kept_copies(struct protect *p)
 			  p->outline.conf.store);
 }
 
+/* A restore has a record of its own. */
+static enum exit_code enter_phase(struct protect *p)
+{
+	if (p->job.kind == VT_JOB_PROTECT)
+		return job_phase(&p->job, VT_PROTECT_ADOPTING);
+	job_begin_change(&p->job);
+	return EX_DONE;
+}
+
 static enum exit_code make_unit(struct protect *p)
 {
 	struct job *job = &p->job;
@@ -306,9 +315,9 @@ static enum exit_code make_unit(struct protect *p)
 		       p->peer, ran ? ", after it has been shut down" : "");
 		return EX_DONE;
 	}
-	if (ask_peer(p, "create") != EX_DONE || (ran && shut_down(p) != EX_DONE))
+	if (enter_phase(p) != EX_DONE || ask_peer(p, "create") != EX_DONE ||
+	    (ran && shut_down(p) != EX_DONE))
 		return EX_FAILED;
-	if_interrupted(p, "is OFF, and nothing starts it");
 	enum exit_code code = adopt(p, false);
 	if (code != EX_DONE && ran && !protect_is_unit(p->unit) &&
 	    job_try(job, JOB_CALL_MS, VIRSH("start", "--domain", VT_DOMAIN_HERE(job->subject))) ==
@@ -322,6 +331,22 @@ static enum exit_code make_unit(struct protect *p)
 }
 
 /* ---- one that is: after an interrupted run, adopt or create ---------------------------------- */
+
+/* The VM may have run there since `vmtwin release`, so this host's copy must never be started. */
+static enum exit_code check_not_given_back(struct protect *p)
+{
+	struct copies copies;
+	if (!copies_try_read(&p->job, &p->conf, &copies) ||
+	    copies.there.files != UNIT_FILES_OUTSIDE || copies.there.durable.standing == 0 ||
+	    memcmp(copies.here.durable.unit_id, copies.there.durable.unit_id,
+		   sizeof copies.here.durable.unit_id) != 0 ||
+	    copies_newest(&copies) == CORE_NEWEST_A)
+		return EX_DONE;
+	return job_fail(&p->job,
+			"it is an ordinary VM on %s, and this host has only an old copy; first run "
+			"`%s`",
+			p->peer, VT_SHELL("vmtwin", "unprotect", p->unit));
+}
 
 static enum exit_code complete_unit(struct protect *p)
 {
@@ -337,13 +362,16 @@ static enum exit_code complete_unit(struct protect *p)
 		return EX_FAILED;
 	if (there != EX_DONE && there != EX_NO_ANSWER)
 		return job_fail(job, "on %s: %s", p->peer, job->output);
+	if (check_not_given_back(p) != EX_DONE)
+		return EX_FAILED;
 	if (there != EX_DONE && ask_peer(p, p->dry_run ? "try-create" : "create") != EX_DONE)
 		return EX_FAILED;
 	job_print(job, "is a unit already, and is given to the cluster");
 	job->changed = !p->dry_run;
 	if (p->dry_run)
 		return EX_DONE;
-	if_interrupted(p, "is not started by the cluster yet, so it is OFF");
+	if (enter_phase(p) != EX_DONE)
+		return EX_FAILED;
 	if (store_has(&p->conf, "adopting", DIR_OTHER)) {
 		enum exit_code code = adopt(p, false);
 		if (code != EX_DONE)
@@ -384,6 +412,25 @@ bool protect_find_hosts(struct protect *p)
 	snprintf(p->hosts, sizeof p->hosts, "%s %s", first ? job->self : p->peer,
 		 first ? p->peer : job->self);
 	return true;
+}
+
+/* Takes back an unprotect or delete that was interrupted while it stopped the unit. */
+static enum exit_code bring_back(struct protect *p)
+{
+	struct job *job = &p->job;
+	struct vt_fail fail = {0};
+	const char *clone = VT_WORD("%s-mirror-clone", p->unit);
+	job_begin_change(job);
+	if (job_add(job, p->unit, !job->earlier.starts) != EX_DONE)
+		return EX_FAILED;
+	int rc = pacemaker_clear(clone, job->self, &fail);
+	if (rc == 0)
+		rc = pacemaker_clear(clone, p->peer, &fail);
+	if (rc == 0)
+		rc = pacemaker_enable(clone, true, &fail);
+	if (rc == 0)
+		rc = pacemaker_enable(p->unit, job->earlier.starts, &fail);
+	return job_finish_cluster_change(job, rc, &fail);
 }
 
 static enum exit_code take_step(struct protect *p, bool exists)
@@ -430,9 +477,6 @@ static enum exit_code protect(struct protect *p)
 {
 	struct job *job = &p->job;
 	struct vt_fail fail = {0};
-	if (!vt_unit_name_ok(p->unit))
-		return job_fail(job, "that cannot be a unit's name (small letters, digits, '.', "
-				     "'_', '-'); give another with --unit");
 	bool exists = protect_is_unit(p->unit);
 	if (exists && vt_unitconf_load(&p->conf, VT_UNIT_DIR, p->unit, &fail) < 0)
 		return job_fail(job, "%s", fail.text);
@@ -451,6 +495,8 @@ static enum exit_code protect(struct protect *p)
 	}
 	if (!protect_find_hosts(p))
 		return job_fail(job, "name the other host with --to HOST");
+	if (exists && !p->dry_run && vt_phases[job->earlier.job.phase].undo == job->kind)
+		return bring_back(p);
 	return take_step(p, exists);
 }
 
@@ -477,14 +523,46 @@ static enum exit_code try_on_both(struct protect *p)
 	return EX_DONE;
 }
 
+/* Whoever finishes the job needs no --to, and may be on either host. */
+static void name_job(struct protect *p)
+{
+	const char *words[WORDS_MAX] = {"protect"}, **next = words + 1;
+	if (strcmp(p->unit, p->job.subject) == 0 && !p->directory && !p->port)
+		*next = p->unit;
+	else
+		add_words(p, words, NULL, NULL);
+	job_record_set_words(&p->job.record, words);
+	p->job.unit = p->unit;
+}
+
+/* A restore has passed the gate itself. */
+static enum exit_code protect_in_turn(struct protect *p)
+{
+	struct job *job = &p->job;
+	enum exit_code code;
+	if (!vt_unit_name_ok(p->unit))
+		return job_fail(job, "that cannot be a unit's name (small letters, digits, '.', "
+				     "'_', '-'); give another with --unit");
+	if (job->kind != VT_JOB_PROTECT) {
+		code = job_lock(job, NULL);
+		if (code == EX_DONE)
+			code = protect(p);
+		job_unlock(job);
+		return code;
+	}
+	name_job(p);
+	if (gate_pass(job, &code))
+		code = protect(p);
+	gate_leave(job, code);
+	return code;
+}
+
 enum exit_code protect_one(struct protect *p)
 {
-	if_interrupted(p, "was not touched");
+	if (p->job.kind == VT_JOB_PROTECT)
+		if_interrupted(p, "was not touched");
 	p->outline.conf.store[0] = '\0';
-	enum exit_code code = job_lock(&p->job, NULL);
-	if (code == EX_DONE)
-		code = protect(p);
-	job_unlock(&p->job);
+	enum exit_code code = protect_in_turn(p);
 	if (code != EX_DONE)
 		print_kept_copies(p);
 	if (p->left_off)

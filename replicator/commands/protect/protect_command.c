@@ -9,6 +9,7 @@
 #include "commands/job/configure.h"
 #include "commands/job/domains.h"
 #include "commands/protect/protect.h"
+#include "commands/job/gate.h"
 
 #define ALL_MAX 1024 /* VMs of one host */
 
@@ -72,6 +73,7 @@ static enum exit_code protect_vm(struct protect *p, const char *vm, const char *
 	p->job.changed = p->conf.drbd = p->had_it = p->left_off = false;
 	p->unit = unit;
 	enum exit_code code = protect_one(p);
+	p->job.unit = "";
 	p->unit = NULL;
 	p->peer = peer;
 	return code;
@@ -207,13 +209,18 @@ enum exit_code protect_command(const struct vt_call *call)
 	if (call->arguments != !all || (all && of_one))
 		return vt_error(EX_BAD_USAGE, "name one VM, or give --all without options for a "
 					      "single VM; `virsh list --all` lists the VMs");
-	p.job = (struct job){.cmd = call->cmd, .subject = all ? "all VMs" : call->argument[0]};
+	if (gate_open(&p.job, call, VT_JOB_PROTECT) != EX_DONE)
+		return EX_BAD_USAGE;
+	p.job.subject = all ? "all VMs" : call->argument[0];
+	p.job.dry_run = p.dry_run;
 	enum exit_code code = job_begin(&p.job);
-	if (code == EX_DONE && all)
+	if (code != EX_DONE || job_detach(&p.job, &code))
+		return job_end(&p.job, code);
+	if (all)
 		code = protect_all(&p);
-	else if (code == EX_DONE)
+	else
 		code = protect_named(&p, call->argument[0], unit);
-	return job_end(&p.job, code);
+	return gate_close(&p.job, code);
 }
 
 const char protect_help[] =
@@ -225,7 +232,7 @@ const char protect_help[] =
     "the cluster start it, and waits until the other host has a copy. If a host lacks\n"
     "something, it says so and changes nothing. It starts libvirt's networks that the VM uses\n"
     "on both hosts. Block devices, and the images that a disk is based on, are copied first,\n"
-    "while the VM runs; the originals stay. If it was interrupted, run it again.\n\n"
+    "while the VM runs; the originals stay.\n\n"
     "  --all             every VM of this host, one after the other, and a summary\n"
     "  --dry-run         check and print the plan, change nothing\n"
     "  --to HOST         the other host, in a cluster of more than two\n"

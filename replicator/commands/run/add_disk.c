@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* vmtwin add-disk: adds an empty image in the unit, on a bus that the guest has a driver for. */
+#include <fcntl.h>
 #include <libvirt/virterror.h>
 #include <stdlib.h>
 #include <sys/param.h>
@@ -41,7 +42,7 @@ static bool find_target(const struct disks *d, const char *bus, char target[4])
 /* Returns the id of a new I/O thread for a virtio disk (tuning.h), or 0 if it gets none. */
 static unsigned add_iothread(const struct disks *d, const char *bus)
 {
-	if (strcmp(bus, "virtio") != 0 || vm_common_qemu_major(d->conn) < VM_QEMU_FOR_IOTHREADS)
+	if (strcmp(bus, "virtio") != 0 || vm_common_qemu_major(d->job.conn) < VM_QEMU_FOR_IOTHREADS)
 		return 0;
 	unsigned id = MAX(vm_next_iothread(&d->live), vm_next_iothread(&d->defined));
 	if (virDomainAddIOThread(d->dom, id, NOW_AND_LATER) < 0)
@@ -74,7 +75,7 @@ static enum exit_code tune_for_next_start(struct disks *d, const char *target)
 	if (disks_refresh(d) != EX_DONE)
 		return EX_FAILED;
 	const struct def_disk *disk = def_disk(&d->defined, target);
-	if (!disk || !vm_disk_tune(&d->defined, disk, vm_common_qemu_major(d->conn)))
+	if (!disk || !vm_disk_tune(&d->defined, disk, vm_common_qemu_major(d->job.conn)))
 		return EX_DONE;
 	return disks_define(d);
 }
@@ -92,12 +93,12 @@ static enum exit_code attach(struct disks *d, const char *xml, const char *path,
 		  "has the new disk %s of %s, in %s. It takes space on both hosts as the guest "
 		  "fills it",
 		  target, d->size, path);
-	room_warn(&d->job, &d->conf, d->size_mib << 20);
+	room_warn(&d->job, &d->job.conf, d->size_mib << 20);
 	if (why.code)
 		job_print(&d->job,
 			  "the guest sees it after `vmtwin restart %s`, because it cannot be "
 			  "plugged in: %s",
-			  d->conf.name, why.text);
+			  d->job.conf.name, why.text);
 	return EX_DONE;
 }
 
@@ -118,12 +119,26 @@ static enum exit_code add_image(struct disks *d, const char *path, const char *t
 	return code;
 }
 
-/* If libvirt's answer was lost, the VM may have the image all the same. */
-static void drop_unused(struct disks *d, const char *path, const char *target)
+static bool has_image(const struct def_vm *def, const char *path)
 {
-	if (disks_refresh(d) == EX_DONE && !def_disk(&d->live, target) &&
-	    !def_disk(&d->defined, target))
+	const struct def_disk *disk = def->disks;
+	while (disk && strcmp(disk->image.file, path) != 0)
+		disk = disk->next;
+	return disk != NULL;
+}
+
+/* If libvirt's answer was lost, the VM may have the image all the same. */
+static void drop_unused(struct disks *d, const char *path)
+{
+	if (!path[0] || disks_refresh(d) != EX_DONE || !add_disk_has_made(&d->job.conf, path) ||
+	    has_image(&d->live, path) || has_image(&d->defined, path))
+		return;
+	int fd = open(path, O_RDONLY | O_NOFOLLOW | O_CLOEXEC);
+	if (fd < 0)
+		return;
+	if (vt_image_is_empty(fd))
 		unlink(path);
+	close(fd);
 }
 
 /* Returns true for a qcow2 image of this size to which nothing was written. */
@@ -142,7 +157,7 @@ static bool is_untouched(const char *path, unsigned long long mib)
 static const char *find_earlier(const struct disks *d)
 {
 	for (const struct def_disk *disk = d->defined.disks; disk; disk = disk->next)
-		if (add_disk_has_made(&d->conf, disk->image.file) &&
+		if (add_disk_has_made(&d->job.conf, disk->image.file) &&
 		    is_untouched(disk->image.file, d->size_mib))
 			return disk->target;
 	return NULL;
@@ -150,7 +165,9 @@ static const char *find_earlier(const struct disks *d)
 
 static enum exit_code add(struct disks *d)
 {
-	char target[4], name[VT_UNIT_NAME_MAX + 16], path[VT_PATH_MAX];
+	char target[4], name[VT_UNIT_NAME_MAX + 16], *path = d->job.record.image;
+	if (job_resumed_phase(&d->job))
+		drop_unused(d, d->job.earlier.image);
 	const char *bus = first_bus(d), *earlier = find_earlier(d);
 	if (earlier) {
 		job_print(&d->job,
@@ -161,10 +178,12 @@ static enum exit_code add(struct disks *d)
 	}
 	if (!find_target(d, bus, target))
 		return job_fail(&d->job, "it has 26 disks on the bus %s already", bus);
-	snprintf(name, sizeof name, "%s-%s.qcow2", d->conf.name, target);
-	const struct room_need need = {&d->conf, "a new disk", EMPTY_BYTES, EMPTY_BYTES};
-	if (room_check(&d->job, &need) != EX_DONE || disks_new_path(d, name, path) != EX_DONE)
+	snprintf(name, sizeof name, "%s-%s.qcow2", d->job.conf.name, target);
+	const struct room_need need = {&d->job.conf, "a new disk", EMPTY_BYTES, EMPTY_BYTES};
+	if (room_check(&d->job, &need) != EX_DONE || disks_new_path(d, name, path) != EX_DONE ||
+	    job_phase(&d->job, VT_ADD_DISK_ADDING) != EX_DONE)
 		return EX_FAILED;
+	d->job.changed = false; /* a failure removes the image again */
 	umask(0077);
 	enum exit_code code = job_run(&d->job, JOB_CALL_MS,
 				      ARGV(QEMU_IMG, "create", "-q", "-f", "qcow2", path, d->size));
@@ -172,16 +191,16 @@ static enum exit_code add(struct disks *d)
 		code = add_image(d, path, target, bus);
 	if (code == EX_DONE)
 		return tune_for_next_start(d, target);
-	drop_unused(d, path, target);
+	drop_unused(d, path);
 	return code;
 }
 
 enum exit_code add_disk_command(const struct vt_call *call)
 {
-	struct disks d = {.argument = NULL};
+	struct disks d = {.change = add};
 	if (disks_read_size(&d, call->argument[1]) != EX_DONE)
 		return EX_BAD_USAGE;
-	return disks_run(call, d, add);
+	return disks_run(call, VT_JOB_ADD_DISK, &d);
 }
 
 const char add_disk_help[] =

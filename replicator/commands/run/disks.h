@@ -10,34 +10,25 @@
 #include "base/conf/quantity.h"
 #include "vm/disks/layers.h"
 #include "commands/job/copy_disk.h"
+#include "commands/job/phase.h"
 
 #define DISKS_EXIT_CODES                                                                    \
 	"Exit codes: 0 done, 1 refused or failed, 3 vmtwind does not run, 4 no such unit, " \
 	"64\nwrong usage.\n"
 
 struct disks {
-	struct job job; /* its subject is the unit */
-	/* The command's other words, which are relayed to the other host too, unless NULL or "". */
-	const char *option, *argument;
+	struct job job;	      /* its subject is the unit */
+	const char *argument; /* the disk that the command names, if it does */
 	char size[VT_QUANTITY_TEXT];
 	uint64_t size_mib;
-	/*
-	 * The command also works on a VM that is off. Then dom is NULL, and `live` and `defined`
-	 * are not valid.
-	 */
-	bool also_when_off;
-	struct vt_unitconf conf;
-	virConnectPtr conn;
+	enum exit_code (*change)(struct disks *d);
+	/* If the VM is off, dom is NULL, and `live` and `defined` are not valid. */
 	virDomainPtr dom;
 	struct def_vm live, defined; /* as they were last read */
 };
 
-/*
- * Runs the whole command `vmtwin NAME UNIT ARGUMENT`, whose argument is in d. It calls `change` if
- * this is the VM's host, and otherwise relays the command there. Returns the exit code.
- */
-enum exit_code disks_run(const struct vt_call *call, struct disks d,
-			 enum exit_code (*change)(struct disks *d));
+/* Runs the whole job, of which d->change has the steps. Returns the exit code. */
+enum exit_code disks_run(const struct vt_call *call, enum vt_job_kind kind, struct disks *d);
 /*
  * Parses a disk's size as it was typed, such as "1.5G", into d->size_mib and d->size. Returns
  * EX_DONE, or EX_BAD_USAGE after printing why.

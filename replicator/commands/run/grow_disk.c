@@ -44,7 +44,7 @@ static enum exit_code find_size(struct disks *d, const struct vt_layer *image, u
 		return job_fail(&d->job,
 				"the size of %s can only be read and changed while the VM runs; "
 				"run `%s`",
-				image->path, VT_SHELL("vmtwin", "start", d->conf.name));
+				image->path, VT_SHELL("vmtwin", "start", d->job.conf.name));
 	return EX_DONE;
 }
 
@@ -73,7 +73,7 @@ static enum exit_code grow_in(struct disks *d, const struct records *records,
 		return EX_FAILED;
 	if (image.place != VT_IN_UNIT)
 		return job_fail(job, "disk %s is not in the unit; see `%s`", image.target,
-				VT_SHELL("vmtwin", "status", d->conf.name));
+				VT_SHELL("vmtwin", "status", d->job.conf.name));
 	if (find_size(d, &image, &before) != EX_DONE)
 		return EX_FAILED;
 	vt_size_text(before, size);
@@ -87,13 +87,13 @@ static enum exit_code grow_in(struct disks *d, const struct records *records,
 	}
 	if (snapshot_check_size(records, image.path, after, &fail) < 0)
 		return job_fail(job, "%s", fail.text);
-	if (room_check(job, &(struct room_need){&d->conf, "a larger disk", TABLES_BYTES,
+	if (room_check(job, &(struct room_need){&d->job.conf, "a larger disk", TABLES_BYTES,
 						TABLES_BYTES}) != EX_DONE ||
 	    resize(d, &image, after) != EX_DONE)
 		return EX_FAILED;
 	job_print(job, "disk %s has grown from %s to %s. Now enlarge the partition in the guest",
 		  image.target, size, vt_size_text(after, (char[VT_SIZE_TEXT]){""}));
-	room_warn(job, &d->conf, after - before);
+	room_warn(job, &d->job.conf, after - before);
 	return EX_DONE;
 }
 
@@ -112,7 +112,7 @@ static enum exit_code grow(struct disks *d)
 {
 	struct vt_fail fail = {0};
 	RECORDS_AUTO struct records *records =
-	    records_of_unit(&d->conf, d->conf.directory, d->conn);
+	    records_of_unit(&d->job.conf, d->job.conf.directory, d->job.conn);
 	if (d->live.valid)
 		return grow_in(d, records, &d->live);
 	if (records_lock(records, LOCK_MS, &fail) < 0)
@@ -129,10 +129,10 @@ static enum exit_code grow(struct disks *d)
 
 enum exit_code grow_disk_command(const struct vt_call *call)
 {
-	struct disks d = {.argument = call->argument[1], .also_when_off = true};
+	struct disks d = {.argument = call->argument[1], .change = grow};
 	if (disks_read_size(&d, call->argument[2]) != EX_DONE)
 		return EX_BAD_USAGE;
-	return disks_run(call, d, grow);
+	return disks_run(call, VT_JOB_GROW_DISK, &d);
 }
 
 const char grow_disk_help[] =

@@ -86,18 +86,21 @@ static enum exit_code copy_in(struct disks *d, struct import_disk *disk, bool li
 				       .shallow = shallow,
 				       .begun = live && disk->copy[0]};
 	struct vt_fail fail = {0};
-	if (live && vm_check_no_dirty_layer(d->conf.name, d->conf.domain,
+	if (live && vm_check_no_dirty_layer(d->job.conf.name, d->job.conf.domain,
 					    disks_walk(d, &d->live).where, &fail) < 0)
 		return job_fail(&d->job, "%s", fail.text);
 	if (!copy.begun) {
 		char what[80];
 		uint64_t bytes = copy_disk_bytes(&d->job, &copy, live);
 		snprintf(what, sizeof what, "disk %s", disk->target);
-		if (room_check(&d->job, &(struct room_need){&d->conf, what, bytes, bytes}) !=
+		if (room_check(&d->job, &(struct room_need){&d->job.conf, what, bytes, bytes}) !=
 			EX_DONE ||
 		    disks_new_path(d, slash ? slash + 1 : disk->target, disk->copy) != EX_DONE)
 			return EX_FAILED;
 	}
+	if (job_phase(&d->job, VT_IMPORT_DISK_COPYING) != EX_DONE)
+		return EX_FAILED;
+	d->job.changed = false; /* a copy that fails is removed */
 	enum exit_code code;
 	if (live)
 		code = copy_disk_live(&d->job, &copy);
@@ -131,7 +134,7 @@ static enum exit_code redefine(struct disks *d, const char *target, const char *
 	DEF_AUTO struct def_vm changed = def_of(d->defined.node);
 	for (const struct def_disk *disk = changed.disks; disk; disk = disk->next)
 		if (disk->image.node == node)
-			vm_disk_tune(&changed, disk, vm_common_qemu_major(d->conn));
+			vm_disk_tune(&changed, disk, vm_common_qemu_major(d->job.conn));
 	return disks_define(d);
 }
 
@@ -141,7 +144,7 @@ static void print_cache_note(struct disks *d)
 	if (disk && vm_cache_of(disk->cache) != VM_CACHE_DIRECT)
 		job_print(&d->job,
 			  "disk %s keeps cache='%s' until the VM is restarted: vmtwin restart %s",
-			  d->argument, disk->cache[0] ? disk->cache : "default", d->conf.name);
+			  d->argument, disk->cache[0] ? disk->cache : "default", d->job.conf.name);
 }
 
 /* Refuses if the disk has a block job. Only a copy into the unit counts as an earlier run's job. */
@@ -181,14 +184,16 @@ static enum exit_code refuse_snapshots(struct disks *d, const struct import_disk
 /* A copy of the whole chain would end the way back to the snapshot. */
 static enum exit_code refuse_own_snapshot(const struct disks *d, const struct import_disk *disk)
 {
-	RECORDS_AUTO struct records *r = records_of_unit(&d->conf, d->conf.directory, d->conn);
+	RECORDS_AUTO struct records *r =
+	    records_of_unit(&d->job.conf, d->job.conf.directory, d->job.conn);
 	const struct inventory_disk *known = inventory_disk_at(r->inventory, disk->target);
 	for (const struct inventory_layer *l = known ? known->top : NULL; l; l = l->below)
 		if (l->keeps)
 			return job_fail(&d->job,
 					"the VM could not be reverted to its snapshot afterwards; "
 					"first run `%s`",
-					VT_SHELL("vmtwin", "snapshot", d->conf.name, "--delete"));
+					VT_SHELL("vmtwin", "snapshot", d->job.conf.name,
+						 "--delete"));
 	return EX_DONE;
 }
 
@@ -246,7 +251,8 @@ static enum exit_code import(struct disks *d)
 
 enum exit_code import_disk_command(const struct vt_call *call)
 {
-	return disks_run(call, (struct disks){.argument = call->argument[1]}, import);
+	return disks_run(call, VT_JOB_IMPORT_DISK,
+			 &(struct disks){.argument = call->argument[1], .change = import});
 }
 
 const char import_disk_help[] =
@@ -254,6 +260,6 @@ const char import_disk_help[] =
     "Copies a disk that is outside of the unit's directory into it, while the VM runs, and\n"
     "has the VM use the copy. DISK is its name in `vmtwin status`, such as vdb. The old image\n"
     "is neither changed nor deleted. Both hosts need room for the copy, and a copy that fails is\n"
-    "removed. If the command was interrupted, run it again.\n\n"
+    "removed.\n\n"
     "If the disk is in the unit already, it only makes the VM's definition name the image that\n"
     "the guest writes to.\n\n" DISKS_EXIT_CODES;

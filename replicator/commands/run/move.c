@@ -4,6 +4,7 @@
 
 #include "commands/job/ask.h"
 #include "commands/job/mover.h"
+#include "commands/job/gate.h"
 
 #define STATUS_MS 5000
 
@@ -51,9 +52,11 @@ static enum exit_code run(struct mover *m, const char *requested_host, bool canc
 	if (!cancel) {
 		if (status_moves(unit))
 			return job_live_refuse(job);
-		if (job_claim(job, job->subject) != EX_DONE)
-			return EX_FAILED;
-		mover_refresh(job->subject);
+		enum exit_code code;
+		job_set_interrupt_message(JOB_NOT_BEGUN);
+		if (job_detach(job, &code) || !gate_pass(job, &code))
+			return code;
+		job_refresh_status(job->subject, true);
 	}
 	unit = NULL;
 	if (job_survey(job, job->subject, &fail) == 0)
@@ -71,17 +74,20 @@ static enum exit_code run(struct mover *m, const char *requested_host, bool canc
 
 enum exit_code move_command(const struct vt_call *call)
 {
-	struct job job = {.cmd = call->cmd, .subject = call->unit};
+	struct job job;
 	struct mover m = {.job = &job,
 			  .live = vt_given(call, "live"),
 			  .restart = vt_given(call, "restart")};
 	bool cancel = vt_given(call, "cancel");
 	if (m.live + m.restart + cancel > 1)
 		return vt_error(EX_BAD_USAGE, "give only one of --live, --restart and --cancel");
-	enum exit_code code = job_begin_without_cluster(&job);
+	enum exit_code code =
+	    gate_open(&job, call, m.restart ? VT_JOB_MOVE_BY_RESTART : VT_JOB_MOVE);
+	if (code == EX_DONE)
+		code = job_begin_without_cluster(&job);
 	if (code == EX_DONE)
 		code = run(&m, call->argument[1], cancel);
-	return job_end(&job, code);
+	return gate_close(&job, code);
 }
 
 const char move_help[] =

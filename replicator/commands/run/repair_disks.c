@@ -22,22 +22,23 @@ static enum exit_code repair_layer(struct disks *d, const struct vt_layer *l)
 		return EX_DONE;
 	if (fail.code == -EPERM)
 		return vt_command_error(d->job.cmd, EX_FAILED, "%s: %s is dirty, but %s; %s",
-					d->conf.name, l->path, fail.text,
-					vm_dirty_advice(VM_DIRTY_FOR_PERSON, d->conf.name, l->path,
-							advice));
+					d->job.conf.name, l->path, fail.text,
+					vm_dirty_advice(VM_DIRTY_FOR_PERSON, d->job.conf.name,
+							l->path, advice));
 	return vt_command_error(d->job.cmd, EX_FAILED,
 				"%s: %s is not repaired: %s. If you can correct that, run this "
 				"command again. Otherwise copy the disk to a new image with "
 				"qemu-img convert while the VM is off, and enter that in its "
 				"definition",
-				d->conf.name, l->path, fail.text);
+				d->job.conf.name, l->path, fail.text);
 }
 
 /* The VM is off, and this host is its primary. */
 static enum exit_code repair_all(struct disks *d)
 {
 	struct vt_fail fail = {0};
-	RECORDS_AUTO struct records *records = records_of_unit(&d->conf, d->conf.directory, NULL);
+	RECORDS_AUTO struct records *records =
+	    records_of_unit(&d->job.conf, d->job.conf.directory, NULL);
 	g_autofree char *xml = records_next_definition(records, &fail);
 	if (!xml)
 		return job_fail(&d->job, "%s", fail.text);
@@ -62,18 +63,12 @@ static void note_repairable(void *found, const struct vt_layer *l, enum vm_dirt 
 static enum exit_code repair_between_stop_and_start(struct disks *d)
 {
 	struct job *job = &d->job;
-	const struct pacemaker_resource *found;
-	if (job_find_vm(job, job->subject, &d->conf, &found) != EX_DONE)
-		return EX_FAILED;
-	const struct pacemaker_resource vm = *found; /* a wait replaces the state */
-	if (job_may_stop(job, &(struct job_stop){job->subject, .starts = true}) != EX_DONE)
-		return EX_FAILED;
-	job_set_interrupt_message("the VM may stay off now; run this command again, and then "
-				  "`vmtwin start`");
-	if (job_start_or_stop_vm(job, &vm, JOB_OFF) != EX_DONE)
+	if (job_may_stop(job, &(struct job_stop){job->unit, .starts = true}) != EX_DONE ||
+	    job_phase(job, VT_REPAIR_DISKS_REPAIRING) != EX_DONE ||
+	    job_start_or_stop_vm(job, JOB_OFF) != EX_DONE)
 		return EX_FAILED;
 	enum exit_code repaired = repair_all(d);
-	if (job_start_or_stop_vm(job, &vm, JOB_RUNS) != EX_DONE)
+	if (job_start_or_stop_vm(job, JOB_RUNS) != EX_DONE)
 		return EX_FAILED;
 	return repaired;
 }
@@ -82,18 +77,20 @@ static enum exit_code repair_disks(struct disks *d)
 {
 	struct vt_fail fail = {0};
 	bool repairable = false;
-	if (!d->dom && qemu_proc_find(d->conf.domain) > 0)
+	if (!d->dom && qemu_proc_find(d->job.conf.domain) > 0)
 		return job_fail(&d->job,
 				"the VM was started past the cluster; run `%s`, and then this "
 				"command again",
-				VT_SHELL("vmtwin", "start", d->conf.name));
+				VT_SHELL("vmtwin", "start", d->job.conf.name));
+	if (!d->dom && job_resumed_phase(&d->job))
+		return repair_between_stop_and_start(d);
 	if (!d->dom)
 		return repair_all(d);
 	const struct vt_disks where = disks_walk(d, &d->live).where;
-	vm_each_running_layer(d->conf.domain, where, note_repairable, &repairable);
+	vm_each_running_layer(d->job.conf.domain, where, note_repairable, &repairable);
 	if (repairable)
 		return repair_between_stop_and_start(d);
-	if (vm_check_no_dirty_layer(d->conf.name, d->conf.domain, where, &fail) < 0)
+	if (vm_check_no_dirty_layer(d->job.conf.name, d->job.conf.domain, where, &fail) < 0)
 		return job_fail(&d->job, "%s", fail.text);
 	job_print(&d->job, "no image is dirty");
 	return EX_DONE;
@@ -101,12 +98,11 @@ static enum exit_code repair_disks(struct disks *d)
 
 enum exit_code repair_disks_command(const struct vt_call *call)
 {
-	return disks_run(call, (struct disks){.also_when_off = true}, repair_disks);
+	return disks_run(call, VT_JOB_REPAIR_DISKS, &(struct disks){.change = repair_disks});
 }
 
 const char repair_disks_help[] =
     "Usage: vmtwin repair-disks UNIT\n\n"
     "Repairs the reference counts of the qcow2 images below the VM's disks that a crash has left\n"
     "dirty. Each start does that too, but gives up if it takes too long. If there is such an\n"
-    "image, a running VM is shut down for the repair, and then started. If the command is\n"
-    "interrupted, the VM may stay off: run it again, and then `vmtwin start`.\n\n" DISKS_EXIT_CODES;
+    "image, a running VM is shut down for the repair, and then started.\n\n" DISKS_EXIT_CODES;

@@ -16,6 +16,7 @@
 #include "commands/job/configure.h"
 #include "commands/job/may_stop.h"
 #include "commands/job/rules.h"
+#include "commands/job/gate.h"
 
 #define SETTINGS_MAX 58 /* so that they can be relayed */
 
@@ -164,8 +165,9 @@ static enum exit_code set(struct set *s)
 	if (!job_is_relayed() && vt_unitconf_slot(&s->conf, job->self) == 1)
 		return relay(s);
 	job_set_interrupt_message(JOB_NOT_BEGUN);
-	if (job_lock(job, NULL) != EX_DONE || job_need_online(job, s->hosts[0]) != EX_DONE ||
-	    edit_files(s) != EX_DONE || try_draft(s) != EX_DONE)
+	if (job_detach(job, &code) || !gate_pass(job, &code))
+		return code;
+	if (edit_files(s) != EX_DONE || try_draft(s) != EX_DONE)
 		return EX_FAILED;
 	if (s->dry_run) {
 		print_delayed_effects(s);
@@ -247,15 +249,17 @@ enum exit_code set_command(const struct vt_call *call)
 	static struct set s; /* large */
 	s.dry_run = vt_given(call, "dry-run");
 	s.restart = vt_given(call, "restart");
-	s.job = (struct job){.cmd = call->cmd, .subject = call->unit};
 	if (call->arguments == 1)
 		return show(call->unit);
+	if (gate_open(&s.job, call, VT_JOB_SET) != EX_DONE)
+		return EX_BAD_USAGE;
+	s.job.dry_run = s.dry_run;
 	if (read_changes(&s, call->arguments - 1, call->argument + 1) != EX_DONE)
 		return EX_BAD_USAGE;
 	enum exit_code code = job_begin(&s.job);
 	if (code == EX_DONE)
 		code = set(&s);
-	return job_end(&s.job, code);
+	return gate_close(&s.job, code);
 }
 
 const char set_help[] =

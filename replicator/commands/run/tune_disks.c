@@ -10,7 +10,7 @@ static bool tune_one(struct disks *d, const struct def_disk *disk)
 	bool was_cached = !disk->cache[0]; /* by default; a mode that somebody has chosen stays */
 	if (was_cached)
 		vm_disks_bypass_cache(disk->image.node);
-	bool is_tuned = vm_disk_tune(&d->defined, disk, vm_common_qemu_major(d->conn));
+	bool is_tuned = vm_disk_tune(&d->defined, disk, vm_common_qemu_major(d->job.conn));
 	if (was_cached)
 		job_print(&d->job, "disk %s gets cache='none'", disk->target);
 	if (is_tuned)
@@ -38,13 +38,13 @@ static enum exit_code tune(struct disks *d)
 			changed |= tune_one(d, l->disk);
 	if (changed && (disks_define(d) != EX_DONE || disks_refresh(d) != EX_DONE))
 		return EX_FAILED;
-	if (vm_common_qemu_major(d->conn) < VM_QEMU_FOR_IOTHREADS)
+	if (vm_common_qemu_major(d->job.conn) < VM_QEMU_FOR_IOTHREADS)
 		job_print(&d->job,
 			  "io='native' and I/O threads need QEMU %d or later on both hosts",
 			  VM_QEMU_FOR_IOTHREADS);
 	if (runs_with_other_settings(d))
 		job_print(&d->job, "the disks have their new settings after `vmtwin restart %s`",
-			  d->conf.name);
+			  d->job.conf.name);
 	else
 		job_print(&d->job, "no disk has a setting that this command would change");
 	return EX_DONE;
@@ -52,7 +52,7 @@ static enum exit_code tune(struct disks *d)
 
 enum exit_code tune_disks_command(const struct vt_call *call)
 {
-	return disks_run(call, (struct disks){.argument = NULL}, tune);
+	return disks_run(call, VT_JOB_TUNE_DISKS, &(struct disks){.change = tune});
 }
 
 const char tune_disks_help[] =

@@ -4,7 +4,6 @@
 
 #include "base/os/dir.h"
 #include "commands/job/ask.h"
-#include "commands/job/mover.h"
 #include "commands/snapshot/snapshot.h"
 #include "monitoring/status/snapshots.h"
 #include "vm/running/domain.h"
@@ -30,7 +29,7 @@ static enum exit_code list(const struct vt_call *call)
 	const char *unit = call->unit ? call->unit : "";
 	static struct status_sample seen; /* large */
 	if (call->unit)
-		mover_refresh(unit);
+		job_refresh_status(unit, true);
 	int rc = status_inspect_mirrors(&seen, unit, &fail);
 	if (rc < 0)
 		return vt_error(ask_exit_code(rc), "%s", fail.text);
@@ -55,17 +54,11 @@ enum exit_code snapshot_command(const struct vt_call *call)
 	if (!call->unit)
 		return vt_error(EX_BAD_USAGE,
 				"name a unit, or add --list; see `vmtwin snapshot --help`");
-	enum exit_code code;
 	if (deletes)
-		code = disks_run(call, (struct disks){.option = "--delete"}, snapshot_delete);
-	else if (unfrozen)
-		code = disks_run(call, (struct disks){.option = SNAPSHOT_NO_FREEZE},
-				 snapshot_take_unfrozen);
-	else
-		code = disks_run(call, (struct disks){.option = NULL}, snapshot_take);
-	if (!job_is_relayed() && code != EX_NO_ANSWER)
-		mover_refresh(call->unit); /* so that status shows the result at once */
-	return code;
+		return disks_run(call, VT_JOB_MERGE, &(struct disks){.change = snapshot_delete});
+	return disks_run(call, VT_JOB_SNAPSHOT,
+			 &(struct disks){.change =
+					     unfrozen ? snapshot_take_unfrozen : snapshot_take});
 }
 
 const char snapshot_help[] =

@@ -33,12 +33,13 @@ static enum exit_code check_clean(const struct disks *d, const char *base)
 	for (const struct vt_layer *l; (l = vt_layers_next(&walk));) {
 		if (strcmp(l->path, base) != 0)
 			continue;
-		enum vm_dirt dirt = vm_dirt_of(l, qemu_proc_writes_to(d->conf.domain, base));
+		enum vm_dirt dirt = vm_dirt_of(l, qemu_proc_writes_to(d->job.conf.domain, base));
 		if (dirt != VM_CLEAN)
 			return job_fail(&d->job,
 					"a crash has left %s dirty, so a merge would destroy data; "
 					"%s",
-					base, vm_dirty_advice(dirt, d->conf.name, base, advice));
+					base,
+					vm_dirty_advice(dirt, d->job.conf.name, base, advice));
 	}
 	return EX_DONE;
 }
@@ -59,7 +60,7 @@ static enum exit_code check_disk(const struct disks *d, const struct inventory_d
 	if (disk->job[0] && strcmp(disk->job, base) != 0)
 		return job_fail(&d->job, "a block job is copying disk %s; wait for its end",
 				disk->target);
-	if (vm_check_no_dependent(d->conn, &d->conf, base, &fail) < 0)
+	if (vm_check_no_dependent(d->job.conn, &d->job.conf, base, &fail) < 0)
 		return job_fail(&d->job, "%s, which this would change", fail.text);
 	return check_clean(d, base);
 }
@@ -81,7 +82,8 @@ static enum exit_code check_vm(struct disks *d)
 		return job_fail(&d->job, "%s", fail.text);
 	if (!snapshot_disk_to_merge(r))
 		return EX_DONE;
-	if (snapshot_check_no_libvirt_snapshots(&d->job, &d->conf, d->conf.directory) != EX_DONE)
+	if (snapshot_check_no_libvirt_snapshots(&d->job, &d->job.conf, d->job.conf.directory) !=
+	    EX_DONE)
 		return EX_FAILED;
 	for (const struct inventory_disk *disk = r->inventory->disks; disk; disk = disk->next) {
 		if (!has_overlay(disk))
@@ -92,7 +94,7 @@ static enum exit_code check_vm(struct disks *d)
 	}
 	records_free(&r); /* the agent must not wait for the other host's answer */
 	return room_check(&d->job,
-			  &(struct room_need){&d->conf, "merging the snapshot", bytes, bytes});
+			  &(struct room_need){&d->job.conf, "merging the snapshot", bytes, bytes});
 }
 
 /* ---- one disk -------------------------------------------------------------------------------- */
@@ -122,7 +124,7 @@ static int write_records(const struct disks *d, struct records *r, struct vt_fai
 		rc = records_write(r, xml, xml);
 	if (rc < 0)
 		return vt_fail(fail, rc, "cannot write the VM's records in %s: %s",
-			       d->conf.directory, strerror(-rc));
+			       d->job.conf.directory, strerror(-rc));
 	return 0;
 }
 
@@ -216,7 +218,8 @@ static enum exit_code merge_disks(struct disks *d)
 
 static void print_kept(const struct disks *d)
 {
-	RECORDS_AUTO struct records *r = records_of_unit(&d->conf, d->conf.directory, d->conn);
+	RECORDS_AUTO struct records *r =
+	    records_of_unit(&d->job.conf, d->job.conf.directory, d->job.conn);
 	for (const struct inventory_disk *disk = r->inventory->disks; disk; disk = disk->next)
 		if (!disk->attached && disk->top->made_for &&
 		    images_get(r->images, disk->top->path))
@@ -234,33 +237,33 @@ static void print_kept(const struct disks *d)
 				  f->path);
 }
 
-enum exit_code snapshot_merge(struct disks *d)
+enum exit_code snapshot_merge(struct disks *d, enum vt_job_phase phase)
 {
 	struct vt_fail fail = {0};
-	if (check_vm(d) != EX_DONE)
+	if (check_vm(d) != EX_DONE || job_phase(&d->job, phase) != EX_DONE)
 		return EX_FAILED;
-	if (snapshot_give_up_folder(d->conf.directory, &fail) < 0)
+	if (snapshot_give_up_folder(d->job.conf.directory, &fail) < 0)
 		return job_fail(&d->job, "%s", fail.text);
-	job_begin_change(&d->job);
 	if (merge_disks(d) != EX_DONE)
 		return EX_FAILED;
-	vm_quiesce_clean_up(d->conf.name, d->dom); /* after a run that was killed */
+	vm_quiesce_clean_up(d->job.conf.name, d->dom); /* after a run that was killed */
 	print_kept(d);
-	if (snapshot_remove_folder(d->conf.directory, &fail) < 0)
+	if (snapshot_remove_folder(d->job.conf.directory, &fail) < 0)
 		return job_fail(&d->job, "%s", fail.text);
 	return EX_DONE;
 }
 
 enum exit_code snapshot_delete(struct disks *d)
 {
-	const struct vt_snapshot snapshot = snapshot_of(&d->conf, d->conf.directory);
-	if (!vt_snapshot_exists(&snapshot)) {
+	const struct vt_snapshot snapshot = snapshot_of(&d->job.conf, d->job.conf.directory);
+	d->job.awaits_status = true;
+	if (!vt_snapshot_exists(&snapshot) && !job_resumed_phase(&d->job)) {
 		job_print(&d->job, "has no snapshot");
 		return EX_DONE;
 	}
-	if (snapshot_merge(d) != EX_DONE)
+	if (snapshot_merge(d, VT_MERGE_MERGING) != EX_DONE)
 		return EX_FAILED;
-	vt_unit_log_add_unless_repeated(VT_UNIT_LOG(d->conf.name), "the snapshot is deleted");
+	vt_unit_log_add_unless_repeated(VT_UNIT_LOG(d->job.conf.name), "the snapshot is deleted");
 	job_print(&d->job, "the snapshot is deleted, and the VM keeps its present state");
 	return EX_DONE;
 }

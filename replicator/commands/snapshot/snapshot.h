@@ -30,9 +30,9 @@ enum exit_code snapshot_take_unfrozen(struct disks *d);
 enum exit_code snapshot_delete(struct disks *d);
 /*
  * Merges the snapshot's overlays into their bases and removes its files, as snapshot_delete() does,
- * but neither prints nor logs that the snapshot is deleted. Returns an exit code.
+ * in this phase, but neither prints nor logs that the snapshot is deleted. Returns an exit code.
  */
-enum exit_code snapshot_merge(struct disks *d);
+enum exit_code snapshot_merge(struct disks *d, enum vt_job_phase phase);
 
 /* ---- switch.c; the functions that return int give 0, or a negative errno with fail ---- */
 

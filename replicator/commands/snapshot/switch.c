@@ -38,7 +38,7 @@ static char *follow_and_correct(struct disks *d, struct records *r, struct vt_fa
 	g_autofree char *right = records_choose(r, xml, RECORDS_RESTART_AHEAD, &ignored);
 	if (!right || strcmp(right, xml) == 0)
 		return g_steal_pointer(&xml);
-	virDomainPtr dom = virDomainDefineXML(d->conn, right);
+	virDomainPtr dom = virDomainDefineXML(d->job.conn, right);
 	if (!dom) {
 		vt_fail(fail, -EIO, "libvirt does not accept the new definition: %s",
 			virGetLastErrorMessage());
@@ -50,7 +50,8 @@ static char *follow_and_correct(struct disks *d, struct records *r, struct vt_fa
 
 struct records *snapshot_look(struct disks *d, struct vt_fail *fail)
 {
-	RECORDS_AUTO struct records *r = records_of_unit(&d->conf, d->conf.directory, d->conn);
+	RECORDS_AUTO struct records *r =
+	    records_of_unit(&d->job.conf, d->job.conf.directory, d->job.conn);
 	if (records_lock(r, LOCK_MS, fail) < 0 || images_scan(r->images, fail) < 0)
 		return NULL;
 	g_autofree char *xml = follow(d, r, fail);
@@ -71,7 +72,7 @@ int snapshot_save(struct disks *d, struct records *r, struct vt_fail *fail)
 	if (rc < 0)
 		return vt_fail(fail, rc,
 			       "cannot save the VM's images in %s: %s; see `vmtwin status`",
-			       d->conf.directory, strerror(-rc));
+			       d->job.conf.directory, strerror(-rc));
 	return 0;
 }
 
@@ -83,7 +84,7 @@ int snapshot_switch_images(struct disks *d, struct records *r,
 	sigset_t all, before;
 	sigfillset(&all);
 	sigprocmask(SIG_BLOCK, &all, &before);
-	int handle = vm_suspend(d->conf.name, d->dom, fail);
+	int handle = vm_suspend(d->job.conf.name, d->dom, fail);
 	int rc = handle;
 	if (handle >= 0) {
 		rc = change(d, ctx, fail);
@@ -92,7 +93,7 @@ int snapshot_switch_images(struct disks *d, struct records *r,
 		if (rc == 0)
 			rc = saved;
 		if (saved == 0)
-			vm_suspend_end(handle, d->conf.name, d->dom);
+			vm_suspend_end(handle, d->job.conf.name, d->dom);
 		else
 			close(handle); /* the agent resumes the guest once it has saved */
 	}

@@ -35,7 +35,7 @@ static enum exit_code check_disk(const struct disks *d, const struct vt_layer *t
 				top->target);
 	if (top->place != VT_IN_UNIT)
 		return job_fail(&d->job, "disk %s is not in the unit; run `%s`", top->target,
-				VT_SHELL("vmtwin", "import-disk", d->conf.name, top->target));
+				VT_SHELL("vmtwin", "import-disk", d->job.conf.name, top->target));
 	if (disk->image.pool[0])
 		return job_fail(&d->job,
 				"disk %s is named as a volume of a pool; name it as the file %s "
@@ -80,14 +80,15 @@ static enum exit_code check_vm(struct disks *d)
 	if (!covers_any)
 		return job_fail(&d->job, "its definition leaves all disks out of snapshots (`%s`)",
 				VT_SHELL("virsh", "edit", VM_DOMAIN(d->dom)));
-	const char *restart = VT_SHELL("vmtwin", "restart", d->conf.name);
+	const char *restart = VT_SHELL("vmtwin", "restart", d->job.conf.name);
 	for (const struct def_disk *disk = d->defined.disks; disk; disk = disk->next)
 		if (disk->lasting && !def_disk(&d->live, disk->target))
 			return job_fail(&d->job,
 					"the VM gets its disk %s only at its next start; run `%s`",
 					disk->target, restart);
-	bool has_copied_tpm = readlink(VT_WORD("%s/" VT_TPM_DIR "/" VT_TPM_COPY, d->conf.directory),
-				       link, sizeof link) > 0;
+	bool has_copied_tpm =
+	    readlink(VT_WORD("%s/" VT_TPM_DIR "/" VT_TPM_COPY, d->job.conf.directory), link,
+		     sizeof link) > 0;
 	bool same_states = d->live.tpm.emulated == d->defined.tpm.emulated &&
 			   strcmp(d->live.nvram.file, d->defined.nvram.file) == 0;
 	if (has_copied_tpm || !same_states)
@@ -95,8 +96,8 @@ static enum exit_code check_vm(struct disks *d)
 				"the VM would have another TPM or NVRAM at its next start; run "
 				"`%s`",
 				restart);
-	return room_check(&d->job,
-			  &(struct room_need){&d->conf, "a snapshot", FIRST_BYTES, FIRST_BYTES});
+	return room_check(&d->job, &(struct room_need){&d->job.conf, "a snapshot", FIRST_BYTES,
+						       FIRST_BYTES});
 }
 
 /* ---- while the guest still runs -------------------------------------------------------------- */
@@ -151,7 +152,7 @@ static int prepare(struct disks *d, struct taking *t, struct vt_fail *fail)
 	if (!xml)
 		return vt_fail(fail, -EIO, "libvirt does not return the VM's definition: %s",
 			       virGetLastErrorMessage());
-	if (snapshot_begin_folder(d->conf.directory, xml, fail) < 0)
+	if (snapshot_begin_folder(d->job.conf.directory, xml, fail) < 0)
 		return fail->code;
 	GString *request = g_string_new("<domainsnapshot><disks>");
 	const struct snapshot_overlay *overlays = plan_overlays(d, r, request);
@@ -167,7 +168,7 @@ static int switch_to_overlays(struct disks *d, void *ctx, struct vt_fail *fail)
 	const unsigned flags =
 	    VIR_DOMAIN_SNAPSHOT_CREATE_DISK_ONLY | VIR_DOMAIN_SNAPSHOT_CREATE_ATOMIC |
 	    VIR_DOMAIN_SNAPSHOT_CREATE_NO_METADATA | VIR_DOMAIN_SNAPSHOT_CREATE_REUSE_EXT;
-	if (snapshot_save_states(&d->live, d->conf.directory, fail) < 0)
+	if (snapshot_save_states(&d->live, d->job.conf.directory, fail) < 0)
 		return fail->code;
 	virDomainSnapshotPtr made = virDomainSnapshotCreateXML(d->dom, t->request, flags);
 	if (!made)
@@ -197,7 +198,7 @@ static int switch_frozen(struct disks *d, struct taking *t, int handle, struct v
 		job_print(&d->job, "the guest's freeze has failed, or taken more than %d s: %s",
 			  VM_AGENT_FREEZE_S, why.text);
 	int rc = switch_disks(d, t, fail);
-	int thawed = vm_quiesce_thaw(handle, d->conf.name, d->dom, &why);
+	int thawed = vm_quiesce_thaw(handle, d->job.conf.name, d->dom, &why);
 	if (thawed < 0)
 		job_print(&d->job, "%s", why.text);
 	if (thawed == 0) /* Windows thaws by itself after ten seconds */
@@ -207,14 +208,14 @@ static int switch_frozen(struct disks *d, struct taking *t, int handle, struct v
 
 static int switch_unfrozen(struct disks *d, struct taking *t, struct vt_fail *fail)
 {
-	if (vt_moving_is_locked(d->conf.name, NULL))
+	if (vt_moving_is_locked(d->job.conf.name, NULL))
 		return vt_fail(fail, -EBUSY, "the VM is moving; try again when it has arrived");
 	return switch_disks(d, t, fail);
 }
 
 static int switch_images(struct disks *d, struct taking *t, struct vt_fail *fail)
 {
-	const char *unit = d->conf.name;
+	const char *unit = d->job.conf.name;
 	if (!t->may_freeze || !d->live.agent_connected)
 		return switch_unfrozen(d, t, fail);
 	int handle = vm_quiesce_mark(unit);
@@ -234,7 +235,7 @@ static int take(struct disks *d, struct taking *t, struct vt_fail *fail)
 {
 	if (prepare(d, t, fail) < 0 || switch_images(d, t, fail) < 0)
 		return fail->code;
-	return snapshot_finish_folder(d->conf.directory, fail);
+	return snapshot_finish_folder(d->job.conf.directory, fail);
 }
 
 static enum exit_code refuse_second(const struct disks *d, const struct vt_snapshot *old)
@@ -243,8 +244,8 @@ static enum exit_code refuse_second(const struct disks *d, const struct vt_snaps
 	return job_fail(&d->job,
 			"it has a snapshot already (%s), and can have only one. To replace that, "
 			"first run `%s`",
-			vt_snapshot_text(old, d->conf.name, time(NULL), text),
-			VT_SHELL("vmtwin", "snapshot", d->conf.name, "--delete"));
+			vt_snapshot_text(old, d->job.conf.name, time(NULL), text),
+			VT_SHELL("vmtwin", "snapshot", d->job.conf.name, "--delete"));
 }
 
 static enum exit_code check_and_take(struct disks *d, bool may_freeze)
@@ -252,35 +253,42 @@ static enum exit_code check_and_take(struct disks *d, bool may_freeze)
 	struct job *job = &d->job;
 	struct vt_fail fail = {0};
 	struct taking t = {.may_freeze = may_freeze};
-	const struct vt_snapshot old = snapshot_of(&d->conf, d->conf.directory);
+	const struct vt_snapshot old = snapshot_of(&d->job.conf, d->job.conf.directory);
+	job->awaits_status = true;
+	if (old.time && job_resumed_phase(job)) {
+		job_print(job, "the snapshot is made");
+		return EX_DONE;
+	}
 	if (old.time)
 		return refuse_second(d, &old);
-	if (snapshot_check_no_libvirt_snapshots(job, &d->conf, d->conf.directory) != EX_DONE)
+	if (snapshot_check_no_libvirt_snapshots(job, &d->job.conf, d->job.conf.directory) !=
+	    EX_DONE)
 		return EX_FAILED;
 	if (old.unfinished) {
 		job_print(job, "removing what an interrupted command has left of a snapshot");
-		if (snapshot_merge(d) != EX_DONE || disks_refresh(d) != EX_DONE)
+		if (snapshot_merge(d, VT_SNAPSHOT_TAKING) != EX_DONE || disks_refresh(d) != EX_DONE)
 			return EX_FAILED;
 	}
-	if (check_vm(d) != EX_DONE)
+	job->changed = false;
+	if (check_vm(d) != EX_DONE || job_phase(job, VT_SNAPSHOT_TAKING) != EX_DONE)
 		return EX_FAILED;
-	job_set_interrupt_message(JOB_HALF_DONE);
 	int rc = take(d, &t, &fail);
 	free(t.request);
 	if (rc < 0) {
-		job->changed = disks_refresh(d) != EX_DONE || snapshot_merge(d) != EX_DONE;
+		job->changed =
+		    disks_refresh(d) != EX_DONE || snapshot_merge(d, VT_SNAPSHOT_TAKING) != EX_DONE;
 		return job_fail(job, "%s", fail.text);
 	}
 	const char *kind =
 	    t.frozen ? "with frozen file systems"
 		     : "as after a power cut, because no guest agent has frozen the file systems";
-	vt_unit_log_add_unless_repeated(VT_UNIT_LOG(d->conf.name),
+	vt_unit_log_add_unless_repeated(VT_UNIT_LOG(d->job.conf.name),
 					VT_WORD("a snapshot is made, %s", kind));
 	job_print(job,
 		  "the snapshot is made, %s. It grows on both hosts until you delete it.\n  to go "
 		  "back to it: %s\n  to delete it:     %s",
-		  kind, VT_SHELL("vmtwin", "revert", d->conf.name),
-		  VT_SHELL("vmtwin", "snapshot", d->conf.name, "--delete"));
+		  kind, VT_SHELL("vmtwin", "revert", d->job.conf.name),
+		  VT_SHELL("vmtwin", "snapshot", d->job.conf.name, "--delete"));
 	return EX_DONE;
 }
 

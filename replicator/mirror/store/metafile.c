@@ -146,6 +146,17 @@ int metafile_open(struct metafile *file, const char *meta_dir, struct core_durab
 	return res;
 }
 
+void metafile_peek(const char *meta_dir, struct core_durable *out)
+{
+	struct metafile file = {.lock_fd = -1};
+	int damaged = 0;
+	for (int i = 0; i < 2; i++)
+		file.fd[i] = open(VT_WORD("%s/%s", meta_dir, slot_name[i]), O_RDONLY | O_CLOEXEC);
+	if (choose_slot(&file, meta_dir, out, &damaged, NULL) == 0 && damaged)
+		meta_distrust(out);
+	metafile_close(&file);
+}
+
 void metafile_prepare(const struct metafile *file, const struct core_durable *durable,
 		      uint8_t *bytes)
 {

@@ -29,6 +29,11 @@ int metafile_create(const char *meta_dir, const struct core_durable *first, stru
  */
 int metafile_open(struct metafile *file, const char *meta_dir, struct core_durable *out,
 		  int *damaged, struct vt_fail *fail);
+/*
+ * Reads the current record without the lock, as a worker would take it if it started now. Leaves
+ * *out alone if that is not possible.
+ */
+void metafile_peek(const char *meta_dir, struct core_durable *out);
 /* Writes the next generation durably into the other slot. Returns 0, or a negative errno. */
 int metafile_store(struct metafile *file, const struct core_durable *durable);
 /*

@@ -9,6 +9,7 @@
 #include "base/text/shell.h"
 #include "base/text/text.h"
 #include "cluster/pacemaker/verdict.h"
+#include "monitoring/status/jobs.h"
 #include "monitoring/status/spares.h"
 
 void alarm_append_text(struct alarm_event *e, const char *fmt, ...)
@@ -349,6 +350,23 @@ static enum alarm_answer dirty(struct alarm_case *c)
 	return ALARM_NO;
 }
 
+/* A job may have left its VM off, which the cluster then takes for a stop on purpose. */
+static enum alarm_answer job_is_half_done(struct alarm_case *c)
+{
+	const struct vt_job *job = status_job_of(c->unit);
+	if (vt_job_is_interrupted(job)) {
+		blame(c, c->unit->host[0].name, job->command, ALARM_SLOW);
+		alarm_append_text(&c->event, "The %s of %s has been half done since %s%s.",
+				  vt_jobs[job->kind].noun, c->unit->name, c->since,
+				  c->unit->vm.state == VT_VM_OFF ? ", and the VM is off" : "");
+		return ALARM_YES;
+	}
+	if (job->runs && is_open(c, ALARM_JOB))
+		return ALARM_UNKNOWN;
+	alarm_append_text(&c->event, "%s has no half-done job any more.", c->unit->name);
+	return ALARM_NO;
+}
+
 /* ---- the hosts ------------------------------------------------------------------------------- */
 
 /* Readiness reports a fencing problem for each unit, but it is one alarm for the whole site. */
@@ -479,6 +497,7 @@ enum alarm_answer alarm_evaluate_cause(enum alarm_cause cause, struct alarm_case
 	    [ALARM_BACKUP] = alarm_backup_missing,
 	    [ALARM_DRILL] = alarm_drill_failed,
 	    [ALARM_DIRTY] = dirty,
+	    [ALARM_JOB] = job_is_half_done,
 	    [ALARM_FENCING] = fencing,
 	    [ALARM_REPOSITORY] = alarm_repository_problem,
 	    [ALARM_UPDATE] = update,

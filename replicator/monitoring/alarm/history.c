@@ -21,6 +21,7 @@ const struct alarm_cause_names alarm_cause[ALARM_CAUSES] = {
     [ALARM_BACKUP] = {"backup", "no recent backup"},
     [ALARM_DRILL] = {"drill", "drill failed"},
     [ALARM_DIRTY] = {"dirty", "an image needs a repair"},
+    [ALARM_JOB] = {"job", "a job is half done"},
     [ALARM_FENCING] = {"fencing", "fencing or witness"},
     [ALARM_REPOSITORY] = {"repository", "backup repository"},
     [ALARM_UPDATE] = {"update", "update is stuck"},
@@ -168,7 +169,7 @@ bool alarm_is_of_site(enum alarm_cause cause)
 
 bool alarm_is_new(enum alarm_cause cause)
 {
-	return cause == ALARM_DIRTY;
+	return cause == ALARM_DIRTY || cause == ALARM_JOB;
 }
 
 uint64_t alarm_digest(const struct alarm_history *h, bool without_new)

@@ -6,6 +6,7 @@
 #include "base/text/advice.h"
 #include "base/text/domain.h"
 #include "monitoring/status/missing.h"
+#include "monitoring/status/jobs.h"
 
 static struct status_condition *add(struct status_conditions *all, const char *name,
 				    const char *text, const char *command)
@@ -169,16 +170,19 @@ static void add_cut_off(struct status_conditions *all, const struct status_unit 
 		add(all, "cut-off", h->text, "");
 }
 
-/* An unfinished restore or revert replaces the cause, since neither a start nor a cleanup helps. */
-static void blame_restore(const struct status_unit *unit, struct vm_cause *cause)
+/* A job that keeps the VM off replaces the cause, since neither a start nor a cleanup helps. */
+static void blame_job(const struct status_unit *unit, struct vm_verdict *v)
 {
-	const struct status_host *h = &unit->host[!status_is_primary(&unit->host[0])];
-	const char *job = vt_ready_unfinished_job(&h->ready);
-	if (!job || h->gone)
+	const struct vt_job *job = status_job_of(unit);
+	bool has_stopped_it =
+	    vt_job_is_interrupted(job) && (v->state == VT_VM_OFF || v->state == VT_VM_UNKNOWN) &&
+	    (vt_job_has(job->kind, VT_JOB_OF_HOSTS) ||
+	     (v->kept_off && vt_gate_decide(VT_JOB_START, job->phase, false) == VT_GATE_REPLACES));
+	if (!has_stopped_it && !vt_phase_has(job->phase, VT_PHASE_BLOCKS_START))
 		return;
-	vt_message(cause->text, sizeof cause->text, "the %s of %s is not finished", job,
-		   unit->name);
-	vt_advice_keep(cause->command, sizeof cause->command, h->ready.command);
+	vt_message(v->cause.text, sizeof v->cause.text, "the %s of %s is not finished",
+		   vt_jobs[job->kind].noun, unit->name);
+	vt_advice_keep(v->cause.command, sizeof v->cause.command, job->runs ? "" : job->command);
 }
 
 void status_judge_vm(struct status_unit *unit, const struct pacemaker_state *crm,
@@ -195,7 +199,7 @@ void status_judge_vm(struct status_unit *unit, const struct pacemaker_state *crm
 	if (crm)
 		wait = status_judge_missing(unit, crm, v);
 	if (v->cause.text[0] && wait == STATUS_WAIT_NONE)
-		blame_restore(unit, &v->cause);
+		blame_job(unit, v);
 	bool stray = add_stray(all, unit, v);
 	if (v->cause.text[0] && !stray)
 		add_cluster(all, &v->cause, wait != STATUS_WAIT_NONE, unit->host[0].name);

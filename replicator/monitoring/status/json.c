@@ -6,6 +6,7 @@
 
 #include "base/text/text.h"
 #include "base/text/json.h"
+#include "monitoring/status/jobs.h"
 #include "monitoring/status/live.h"
 #include "monitoring/status/snapshots.h"
 #include "monitoring/status/spares.h"
@@ -145,6 +146,7 @@ static void add_unit(struct json_object *units, const struct status_unit *unit)
 	if (unit->differ[0])
 		vt_json_text(to, "files_differ", unit->differ);
 	status_json_snapshot(to, unit);
+	status_json_job(to, unit);
 	if (unit->backups)
 		status_backups_put(unit->backups, time(NULL), vt_json_object(to, "backups"));
 }

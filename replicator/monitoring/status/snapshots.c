@@ -6,7 +6,7 @@
 #include "base/text/json.h"
 
 /* Each host examines its own copy. The other host's size arrives only along with other changes. */
-static const struct vt_snapshot *snapshot_of(const struct status_unit *unit)
+const struct vt_snapshot *status_snapshot_of(const struct status_unit *unit)
 {
 	const struct status_host *own = &unit->host[0], *other = &unit->host[1];
 	bool other_knows_better = own->uptodate != 1 && other->uptodate == 1 && !other->gone;
@@ -18,7 +18,7 @@ unsigned status_print_snapshots(FILE *out, const struct status_list *list)
 	char text[VT_SNAPSHOT_TEXT];
 	unsigned count = 0;
 	for (const struct status_unit *unit = list->unit; unit < list->unit + list->count; unit++) {
-		const struct vt_snapshot *snapshot = snapshot_of(unit);
+		const struct vt_snapshot *snapshot = status_snapshot_of(unit);
 		if (!vt_snapshot_exists(snapshot))
 			continue;
 		fprintf(out, "snapshot of %s: %s\n", unit->name,
@@ -30,7 +30,7 @@ unsigned status_print_snapshots(FILE *out, const struct status_list *list)
 
 void status_json_snapshot(struct json_object *to, const struct status_unit *unit)
 {
-	const struct vt_snapshot *snapshot = snapshot_of(unit);
+	const struct vt_snapshot *snapshot = status_snapshot_of(unit);
 	if (!vt_snapshot_exists(snapshot))
 		return;
 	struct json_object *json = vt_json_object(to, "snapshot");

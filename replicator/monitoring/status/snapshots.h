@@ -9,5 +9,7 @@
 unsigned status_print_snapshots(FILE *out, const struct status_list *list);
 /* Adds the key "snapshot" to a unit's object, if the unit has one. */
 void status_json_snapshot(struct json_object *to, const struct status_unit *unit);
+/* Returns the snapshot as a host with an up-to-date copy reports it. */
+const struct vt_snapshot *status_snapshot_of(const struct status_unit *unit);
 
 #endif

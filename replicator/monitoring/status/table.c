@@ -10,6 +10,7 @@
 #include "monitoring/status/live.h"
 #include "monitoring/status/snapshots.h"
 #include "monitoring/status/spares.h"
+#include "monitoring/status/jobs.h"
 
 #define NOTE "\n" /* begins a note; put_plain() lets none through */
 #define GAP "  "
@@ -305,6 +306,7 @@ void status_print_table(FILE *out, const struct status_list *list, bool ansi)
 		print_rows(out, &list->unit[i], &layout);
 	for (unsigned i = 0; i < list->count; i++)
 		print_differ(out, &list->unit[i]);
+	status_print_jobs(out, list);
 	status_print_snapshots(out, list);
 	struct status_backups newest = {.since = 0};
 	for (unsigned i = 0; i < list->count; i++)

@@ -17,6 +17,7 @@
 
 /* In the place of an exit code: the job that the errand "follow" asks about is still running. */
 #define ERRAND_GOES_ON 255
+#define ERRAND_INTERRUPTED 130 /* Ctrl-C has ended a relayed command, which has said so */
 /* This environment variable is set for a job that the errand "begin" has started. */
 #define ERRAND_ASKED "VMTWIN_ERRAND"
 /* With these words every release answers an errand that it does not know. */

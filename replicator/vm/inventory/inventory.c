@@ -155,10 +155,12 @@ bool inventory_was_altered(const struct inventory *inventory, const struct inven
 bool inventory_has_snapshot(const struct inventory *inventory, const struct inventory_disk *disk,
 			    const struct inventory_layer *layer, struct images *images)
 {
+	if (!layer->keeps)
+		return false;
 	for (const struct inventory_layer *below = layer; below; below = below->below)
 		if (inventory_was_altered(inventory, disk, below, images))
 			return false;
-	return layer->keeps != 0;
+	return true;
 }
 
 /* tar keeps only whole seconds. */

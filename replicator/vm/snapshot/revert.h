@@ -24,7 +24,7 @@ int snapshot_plan_revert(struct records *r, const struct vt_unitconf *unit,
 			 struct snapshot_revert *plan, struct vt_fail *fail);
 /*
  * Carries the plan out, on locked records. Until it has succeeded, the unit must have the mark that
- * keeps the VM from starting (vm/disks/restoring.h).
+ * keeps the VM from starting (vm/job/record.h).
  */
 int snapshot_revert(struct records *r, const struct snapshot_revert *plan, struct vt_fail *fail);
 

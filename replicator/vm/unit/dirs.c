@@ -187,6 +187,17 @@ int dir_move(const char *from, const char *to, bool over_empty)
 	return sync_parent(from);
 }
 
+int dir_unlink(const char *dir, const char *name)
+{
+	char path[DIR_PATH_MAX];
+	int rc = dir_join(path, dir, name);
+	if (rc < 0 || access(path, F_OK) != 0)
+		return rc;
+	if (unlink(path) < 0 && errno != ENOENT)
+		return -errno;
+	return dir_flush(dir);
+}
+
 int dir_drop_meta(const char *meta)
 {
 	int fd = open_dir(meta);

@@ -70,6 +70,8 @@ int dir_immutable(const char *path, bool on);
  * directory. Returns 0, or a negative errno.
  */
 int dir_move(const char *from, const char *to, bool over_empty);
+/* Deletes the file dir/name durably. Returns 0, also if it is absent, or a negative errno. */
+int dir_unlink(const char *dir, const char *name);
 /*
  * Deletes an unused metadata directory and its two slots. Returns 0, also if it is absent, or a
  * negative errno.

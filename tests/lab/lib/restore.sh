@@ -55,7 +55,7 @@ interrupt_job() { # ON WITH kill|move|HOST WORD...
 	cp "$build/lab-tools/step.so" "$world/"
 	on "$1" timeout 900 env LD_PRELOAD=/run/world/step.so VT_STEP=1 VT_STEP_FILE=/run/world/step VT_STEP_SEEN=/run/world/steps \
 		"VT_STEP_WITH=$2" $kill ${VT_STEP_FINE:+VT_STEP_FINE=1} ${VT_STEP_AFTER:+"VT_STEP_AFTER=$VT_STEP_AFTER"} \
-		vmtwin "${@:4}" >"$world/said" 2>&1 </dev/null &
+		${VT_STEP_PHASE:+"VT_STEP_PHASE=$VT_STEP_PHASE"} vmtwin "${@:4}" >"$world/said" 2>&1 </dev/null &
 	pid=$!
 	wait_for 900 eval "[ -s '$world/step' ] || ! kill -0 $pid 2>/dev/null"
 	step=$(sed "s|/var/lib/libvirt/images/||g; s|/usr/s\?bin/||" "$world/step" 2>/dev/null | cut -c1-90)
@@ -69,4 +69,5 @@ interrupt_job() { # ON WITH kill|move|HOST WORD...
 	code=$?
 	[ -n "$step" ] || { cat "$world/said"; return 1; }
 }
-status_says_why() { says fail 'restore of domain vm1 is under way or was interrupted.*vmtwin restore vm1' job "$1" status vm1; } # HOST
+is_in_phase() { quiet_on "$1" grep -q "\"phase\": \"$2\"" "$store/data/.job.json"; } # HOST PHASE
+status_says_why() { says fail 'restore of domain vm1 was interrupted.*vmtwin restore vm1' job "$1" status vm1; } # HOST

@@ -35,3 +35,7 @@ has_no_snapshot() {
 	says_nothing snapshot_files host1 && says_nothing snapshot_files host2 && disk_is "$(vm_host)" "$vm_dir/vm1.qcow2" &&
 		says 0 "type='raw'.*file='$vm_dir/data.raw'" eval 'definition "$(vm_host)" | tr -d "\n"'
 }
+
+# Neither the agent nor a job can change the VM's records while another process has the directory's lock.
+hold_records() { on "$1" bash -c 'exec 9<"$1" && flock 9 && { sleep 600 </dev/null >/dev/null 2>&1 & echo $! >/run/holds-records; }' - "$vm_dir"; } # HOST
+release_records() { on "$1" bash -c 'kill "$(</run/holds-records)"'; }                                                                             # HOST

@@ -4,31 +4,22 @@
 
 #include "base/conf/unit_names.h"
 #include "base/paths.h"
-#include "commands/job/ask.h"
 #include "commands/backups/restore/restore.h"
 
-/* An existing unit is restored in place, unless it is a new VM whose restore was interrupted. */
-static bool is_in_place(struct restore *r)
+/* An existing unit is restored in place, unless its restore as a new VM has not reached its end. */
+static bool is_in_place(const struct restore *r)
 {
 	struct vt_unitconf conf;
-	struct restore_mark mark;
+	struct job_record record;
 	if (r->as || !protect_is_unit(r->unit))
 		return false;
-	return vt_unitconf_load(&conf, VT_UNIT_DIR, r->unit, NULL) < 0 ||
-	       !restore_mark_read(&mark, VT_WORD("%s/data", conf.store), VM_RESTORED) ||
-	       !mark.new_vm || !restore_is_same(r, &mark);
-}
-
-static enum exit_code restore(struct restore *r, struct protect *p)
-{
-	if (!is_in_place(r)) {
-		if (job_is_relayed())
-			return job_fail(r->job, "type a new VM's restore on this host");
-		return restore_new_vm(r, p);
-	}
-	if (r->directory)
-		return job_fail(r->job, "--directory is only for a new VM; add --as NAME");
-	return restore_in_place(r);
+	if (vt_unitconf_load(&conf, VT_UNIT_DIR, r->unit, NULL) < 0 ||
+	    !job_record_find(&record, r->unit, VT_WORD("%s/data", conf.store)) ||
+	    record.job.kind != VT_JOB_RESTORE_NEW || !restore_is_same(r, &record.backup))
+		return true;
+	/* From then on the guest may have run, so that a person means a new restore. */
+	g_autofree struct pacemaker_state *crm = pacemaker_ask(PACEMAKER_JOB_TIMEOUT_MS, NULL);
+	return crm && vm_find(crm, r->unit, conf.domain);
 }
 
 enum exit_code restore_command(const struct vt_call *call)
@@ -36,13 +27,12 @@ enum exit_code restore_command(const struct vt_call *call)
 	static struct protect p; /* large */
 	static struct restore r;
 	const char *from = vt_value(call, "from", NULL);
-	p.job = (struct job){.cmd = call->cmd, .subject = call->unit};
 	r = (struct restore){.job = &p.job,
 			     .unit = call->unit,
 			     .point_name = call->argument[1],
 			     .as = vt_value(call, "as", NULL),
 			     .directory = vt_value(call, "directory", NULL),
-			     .confirm = ask_confirmation,
+			     .backup = &p.job.record.backup,
 			     .yes = vt_given(call, "yes"),
 			     .task = -1};
 	if (from && r.point_name)
@@ -56,10 +46,14 @@ enum exit_code restore_command(const struct vt_call *call)
 		return vt_error(EX_FAILED,
 				"%s: %s is not a directory with files; nothing was changed", r.unit,
 				from);
-	enum exit_code code = job_begin(&p.job);
-	if (code == EX_DONE)
-		code = restore(&r, &p);
-	return job_end(&p.job, code);
+	if (!is_in_place(&r))
+		return restore_new_vm(call, &r, &p);
+	if (r.directory)
+		return vt_error(EX_FAILED,
+				"%s: --directory is only for a new VM; add --as NAME; nothing was "
+				"changed",
+				r.unit);
+	return restore_in_place(call, &r);
 }
 
 const char restore_help[] =
@@ -67,7 +61,7 @@ const char restore_help[] =
     "       vmtwin restore UNIT [POINT] [--from DIR] --as NAME [--directory DIR]\n\n"
     "Fetches the VM's newest backup, or the POINT that `vmtwin backup --list` shows. Then it\n"
     "shuts the VM down, moves its files aside, and starts it from the backup's. A pair that\n"
-    "lacks the unit gets the VM as it was. If the command was interrupted, run it again.\n\n"
+    "lacks the unit gets the VM as it was.\n\n"
     "  --from DIR        take the files from this directory, not from the repository\n"
     "  --as NAME         make a new VM with its own UUID and MAC addresses, and leave it off\n"
     "  --directory DIR   a new VM's directory (default: beside the original's)\n"

@@ -17,6 +17,9 @@
 #include "vm/disks/volume.h"
 #include "commands/backups/restore/restore.h"
 #include "commands/job/domains.h"
+#include "commands/job/ask.h"
+#include "commands/job/gate.h"
+#include "commands/job/phase.h"
 
 #define IMAGES_DIR "/var/lib/libvirt/images"
 
@@ -81,22 +84,17 @@ static enum exit_code ask(const struct making *m)
 	const struct restore *r = m->r;
 	if (r->as)
 		return EX_DONE;
+	m->job->confirmed = true;
 	if (!r->yes)
 		job_print(m->job,
 			  "this pair has no such unit. %s will be started here with its old UUID "
 			  "and MAC addresses, so the original must not run anywhere",
-			  r->mark.source);
-	return r->confirm(m->name, r->yes);
+			  r->backup->source);
+	return ask_confirmation(m->name, r->yes);
 }
 
-static enum exit_code fetch(struct making *m, const char *work)
+static enum exit_code check_name(const struct making *m)
 {
-	struct restore *r = m->r;
-	struct restore_files files = {.directory = m->conf.directory,
-				      .new_vm = true,
-				      .copy = r->as};
-	snprintf(files.domain, sizeof files.domain, "%s",
-		 m->original.name[0] ? m->original.domain : r->unit);
 	if (protect_is_unit(m->name) || job_has_mirror(m->job, m->name, &(bool){false}))
 		return refuse_name(m, "a unit of this name");
 	if (job_run(m->job, JOB_CALL_MS, VIRSH("uri")) != EX_DONE)
@@ -107,19 +105,30 @@ static enum exit_code fetch(struct making *m, const char *work)
 		rmdir(m->conf.directory);
 	if (dir_kind(m->conf.directory) != DIR_ABSENT)
 		return refuse_name(m, m->conf.directory);
-	if (m->original.name[0] && strcmp(r->from, m->original.directory) == 0)
-		return job_fail(m->job, "%s is no backup, because its VM may write to it", r->from);
-	r->mark.new_vm = true;
-	if (restore_choose(r) != EX_DONE || ask(m) != EX_DONE)
+	if (m->original.name[0] && strcmp(m->r->from, m->original.directory) == 0)
+		return job_fail(m->job, "%s is no backup, because its VM may write to it",
+				m->r->from);
+	return EX_DONE;
+}
+
+static enum exit_code fetch(struct making *m, const char *work)
+{
+	struct restore *r = m->r;
+	struct restore_files files = {.directory = m->conf.directory,
+				      .new_vm = true,
+				      .copy = r->as};
+	snprintf(files.domain, sizeof files.domain, "%s",
+		 m->original.name[0] ? m->original.domain : r->unit);
+	if (check_name(m) != EX_DONE)
 		return EX_FAILED;
-	return restore_fetch(r, &m->conf, &files, work, m->conf.directory);
+	return restore_fetch(r, &m->conf, VT_PHASE_NONE, &files, work, m->conf.directory);
 }
 
 /* A VM that has this UUID is ours only if an earlier run has defined it with these files. */
 static enum exit_code define_as(struct making *m, const char *path, const char *uuid)
 {
 	struct vt_fail fail = {0};
-	const char *domain = m->r->mark.domain, *directory = m->conf.directory;
+	const char *domain = m->r->backup->domain, *directory = m->conf.directory;
 	struct adopted_vm vm = {.only_planned = true};
 	if (job_find_domain(m->job, JOB_ANY_UUID, uuid) > 0 ||
 	    job_find_domain(m->job, JOB_ANY_NAME, domain) > 0) {
@@ -148,7 +157,7 @@ static enum exit_code define_as(struct making *m, const char *path, const char *
 static enum exit_code define(struct making *m)
 {
 	struct vt_fail doubt, fail = {.text = "it is not XML"};
-	const char *path = VT_WORD("%s/%s.xml", m->conf.directory, m->r->mark.domain);
+	const char *path = VT_WORD("%s/%s.xml", m->conf.directory, m->r->backup->domain);
 	char *xml = vm_read_file(path, &doubt, &fail);
 	DEF_AUTO struct def_vm def = def_read(xml);
 	free(xml);
@@ -161,16 +170,16 @@ static enum exit_code protect(struct making *m, struct protect *p)
 {
 	const struct restore *r = m->r;
 	const char *settings = VT_WORD("%s/" RESTORE_OLD_SETTINGS, m->conf.directory);
-	p->job.subject = r->mark.domain;
+	p->job.subject = r->backup->domain;
 	p->directory = m->conf.directory;
 	p->stays_off = r->as;
 	enum exit_code code = protect_one(p);
 	p->job.subject = m->name;
 	if (code != EX_DONE)
 		return code;
-	unlink(VT_WORD("%s/" VM_RESTORED, m->conf.directory));
-	vt_task_note_restored(m->name, r->mark.source);
-	job_print(m->job, "is restored from %s", r->mark.source);
+	job_record_discard(m->conf.directory); /* of release 0.5.0 */
+	vt_task_note_restored(m->name, r->backup->source);
+	job_print(m->job, "is restored from %s", r->backup->source);
 	if (access(settings, F_OK) == 0)
 		job_print(m->job,
 			  "has the default settings; the old ones, for `vmtwin set`, are in %s",
@@ -182,34 +191,68 @@ static enum exit_code protect(struct making *m, struct protect *p)
 	return EX_DONE;
 }
 
-enum exit_code restore_new_vm(struct restore *r, struct protect *p)
+/* Returns true, and takes over its backup, if an earlier run has got as far as the directory. */
+static bool resumes(const struct making *m)
 {
-	struct making m = {.r = r, .job = r->job, .name = r->as ? r->as : r->unit};
-	struct restore_mark old;
+	struct job_record old;
+	const char *files = m->conf.directory;
+	g_autofree char *data = g_strconcat(m->conf.store, "/data", NULL);
+	if (protect_is_unit(m->name))
+		files = data;
+	if (!job_record_find(&old, m->name, files) || old.job.kind != VT_JOB_RESTORE_NEW ||
+	    !restore_is_same(m->r, &old.backup) || dir_kind(files) != DIR_FILLED ||
+	    (old.job.began && strcmp(old.job.host, m->job->self) != 0))
+		return false;
+	*m->r->backup = old.backup;
+	return true;
+}
+
+static enum exit_code make(struct making *m, struct protect *p, bool is_resumed)
+{
 	char parent[DIR_PATH_MAX];
-	m.job->subject = m.name;
-	job_set_interrupt_message(JOB_NOT_BEGUN);
-	if (wait_for_adoption(m.job) != EX_DONE || plan(&m, p) != EX_DONE ||
-	    job_claim(m.job, m.name) != EX_DONE || job_lock(m.job, m.name) != EX_DONE)
-		return EX_FAILED;
+	struct restore *r = m->r;
 	r->task = vt_task_begin(r->unit, VT_TASK_RESTORE);
-	dir_parent(parent, m.conf.directory);
-	const char *work = VT_WORD("%s/.vmtwin-restoring-%s", parent, m.name);
-	bool is_unit = protect_is_unit(m.name);
-	const char *files = is_unit ? VT_WORD("%s/data", m.conf.store) : m.conf.directory;
-	if (restore_mark_read(&old, files, VM_RESTORED) && old.new_vm && restore_is_same(r, &old)) {
-		r->mark = old;
-		job_print(m.job, "finishing the restore of %s", old.source);
-	} else if (fetch(&m, work) != EX_DONE) {
+	dir_parent(parent, m->conf.directory);
+	const char *work = VT_WORD("%s/.vmtwin-restoring-%s", parent, m->name);
+	if (is_resumed) {
+		job_print(m->job, "finishing the restore of %s", r->backup->source);
+		if (job_phase(m->job, VT_RESTORE_NEW_PROTECTING) != EX_DONE)
+			return EX_FAILED;
+	} else if (fetch(m, work) != EX_DONE) {
 		return EX_FAILED;
 	}
-	job_begin_change(m.job);
 	dir_remove_tree(work, NULL);
-	enum exit_code code = EX_DONE;
-	if (!is_unit)
-		code = define(&m);
-	job_unlock(m.job);
-	if (code != EX_DONE)
+	if (!protect_is_unit(m->name) && define(m) != EX_DONE)
+		return EX_FAILED;
+	job_unlock(m->job);
+	return protect(m, p);
+}
+
+static enum exit_code restore(struct making *m, struct protect *p)
+{
+	enum exit_code code;
+	job_set_interrupt_message(JOB_NOT_BEGUN);
+	if (job_is_relayed())
+		return job_fail(m->job, "type a new VM's restore on this host");
+	if (wait_for_adoption(m->job) != EX_DONE || plan(m, p) != EX_DONE)
+		return EX_FAILED;
+	bool is_resumed = resumes(m);
+	if (!is_resumed &&
+	    (check_name(m) != EX_DONE || restore_choose(m->r) != EX_DONE || ask(m) != EX_DONE))
+		return EX_FAILED;
+	if (job_detach(m->job, &code) || !gate_pass(m->job, &code))
 		return code;
-	return protect(&m, p);
+	return make(m, p, is_resumed);
+}
+
+enum exit_code restore_new_vm(const struct vt_call *call, struct restore *r, struct protect *p)
+{
+	struct making m = {.r = r, .job = r->job, .name = r->as ? r->as : r->unit};
+	if (gate_open(m.job, call, VT_JOB_RESTORE_NEW) != EX_DONE)
+		return EX_BAD_USAGE;
+	m.job->subject = m.job->unit = m.name;
+	enum exit_code code = job_begin(m.job);
+	if (code == EX_DONE)
+		code = restore(&m, p);
+	return gate_close(m.job, code);
 }

@@ -24,6 +24,7 @@
 #include "vm/definition/tuning.h"
 #include "vm/files/snapshot_names.h"
 #include "vm/inventory/next_start.h"
+#include "vm/job/record.h"
 
 #define QCOW2_NAME_LEN_AT 16
 
@@ -476,10 +477,10 @@ static int write_definition(struct preparing *p)
 static int drop_leftovers(const struct preparing *p)
 {
 	const char *at = p->files->at, *unused = VT_WORD("%s/" VM_UNUSED_DIR, at);
-	if (vm_is_half_restored(at))
+	if (job_record_has_mixed_files(at))
 		return vt_fail(p->fail, -EINVAL,
 			       "the backup was made while a restore was half done; choose another");
-	unlink(VT_WORD("%s/" VM_RESTORED, at));
+	job_record_discard(at);
 	if (dir_kind(VT_WORD("%s/" VT_TPM_DIR, at)) == DIR_FILLED)
 		unlink(VT_WORD("%s/" VT_TPM_DIR "/" VT_TPM_COPY, at));
 	if (p->files->new_vm || dir_kind(unused) == DIR_ABSENT)

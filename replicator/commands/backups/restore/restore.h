@@ -19,45 +19,46 @@ struct restore {
 	/* The point's name, --as and --directory as they were typed; NULL if not given. */
 	const char *point_name, *as, *directory;
 	char from[PATH_MAX]; /* --from with symbolic links resolved, or "" if not given */
-	enum exit_code (*confirm)(const char *unit, bool yes);
 	bool yes;
 	struct backup_repository backups;
 	struct backup_point point;
 	uint64_t bytes;
-	struct restore_mark mark;
-	int task; /* base/report/task.h */
+	struct job_backup *backup; /* in the job's record */
+	int task;		   /* base/report/task.h */
 };
 
 /*
  * Replaces the files of r->unit, whose VM the cluster has, by those of the backup, after
- * confirmation. The VM is stopped for that, and started again unless it was meant to be off. The
- * work is done on the primary's host. Returns an exit code.
+ * confirmation. The VM is stopped for that, and started again unless it was meant to be off.
+ * Returns the command's exit code.
  */
-enum exit_code restore_in_place(struct restore *r);
+enum exit_code restore_in_place(const struct vt_call *call, struct restore *r);
 /*
  * Makes a new, protected VM of the backup, named r->as or else r->unit. r->job must be &p->job.
- * Returns an exit code.
+ * Returns the command's exit code.
  */
-enum exit_code restore_new_vm(struct restore *r, struct protect *p);
+enum exit_code restore_new_vm(const struct vt_call *call, struct restore *r, struct protect *p);
 
 /* ---- source.c ---- */
 
 /*
- * Finds the point to restore, or examines the directory r->from. Fills r->bytes, r->mark.source and
- * r->mark.unit. Returns an exit code.
+ * Finds the point to restore, or examines the directory r->from. Fills r->bytes, and the source and
+ * unit of r->backup. Returns an exit code.
  */
 enum exit_code restore_choose(struct restore *r);
 /*
- * Returns true if `mark`, which an earlier run has left, is of r->unit, and the command names
+ * Returns true if the backup of an earlier run is of r->unit, and the command names
  * either the same backup or none.
  */
-bool restore_is_same(const struct restore *r, const struct restore_mark *mark);
+bool restore_is_same(const struct restore *r, const struct job_backup *earlier);
 /*
- * Recreates the directory `work`, checks the free space for the unit `conf`, fetches the backup
- * into `work`, prepares the files and renames them to `ready`. After a failure the fetched files
- * are removed. Returns an exit code.
+ * Recreates the directory `work`, checks the free space for the unit `conf`, enters the phase
+ * `fetching` unless that is VT_PHASE_NONE, fetches the backup into `work`, prepares the files, and
+ * renames them to `ready`. A new VM's phase is entered just before that. After a failure the
+ * fetched files are removed. Returns an exit code.
  */
 enum exit_code restore_fetch(struct restore *r, const struct vt_unitconf *conf,
-			     struct restore_files *files, const char *work, const char *ready);
+			     enum vt_job_phase fetching, struct restore_files *files,
+			     const char *work, const char *ready);
 
 #endif

@@ -15,6 +15,7 @@
 #include "commands/backups/restore/restore.h"
 #include "vm/definition/tuning.h"
 #include "vm/running/connect.h"
+#include "commands/job/phase.h"
 
 #define COPY_MS (7 * 24 * 3600 * 1000)
 
@@ -74,21 +75,21 @@ enum exit_code restore_choose(struct restore *r)
 		code = inspect_directory(r);
 	else
 		code = choose_point(r);
-	snprintf(r->mark.source, sizeof r->mark.source, "%.*s", VT_PATH_MAX - 1,
+	snprintf(r->backup->source, sizeof r->backup->source, "%.*s", VT_PATH_MAX - 1,
 		 r->from[0] ? r->from : r->point.name);
-	snprintf(r->mark.unit, sizeof r->mark.unit, "%s", r->unit);
+	snprintf(r->backup->unit, sizeof r->backup->unit, "%s", r->unit);
 	return code;
 }
 
-bool restore_is_same(const struct restore *r, const struct restore_mark *mark)
+bool restore_is_same(const struct restore *r, const struct job_backup *earlier)
 {
-	size_t len = strlen(mark->source), end = r->point_name ? strlen(r->point_name) : 0;
-	if (strcmp(mark->unit, r->unit) != 0)
+	size_t len = strlen(earlier->source), end = r->point_name ? strlen(r->point_name) : 0;
+	if (strcmp(earlier->unit, r->unit) != 0)
 		return false;
 	if (r->from[0])
-		return strcmp(r->from, mark->source) == 0;
+		return strcmp(r->from, earlier->source) == 0;
 	return !r->point_name ||
-	       (end <= len && strcmp(mark->source + len - end, r->point_name) == 0);
+	       (end <= len && strcmp(earlier->source + len - end, r->point_name) == 0);
 }
 
 struct fetching {
@@ -130,7 +131,7 @@ static enum exit_code get(struct restore *r, const char *into)
 {
 	struct vt_fail fail = {0};
 	struct fetching f = {.r = r, .into = into};
-	job_print(r->job, "fetching %s", r->mark.source);
+	job_print(r->job, "fetching %s", r->backup->source);
 	if (r->from[0]) {
 		bool whole = access(VT_WORD("%s/" BACKUP_UNIT_FILE, r->from), F_OK) == 0 &&
 			     dir_kind(VT_WORD("%s/" BACKUP_FILES, r->from)) == DIR_FILLED;
@@ -184,9 +185,9 @@ static enum exit_code fetch_into(struct restore *r, struct restore_files *files,
 	prepared.qemu_major = own_qemu_major();
 	if (restore_prepare(&prepared, &fail) < 0)
 		return job_fail(r->job, "%s", fail.text);
-	memcpy(r->mark.domain, prepared.domain, sizeof r->mark.domain);
-	if (files->new_vm && restore_mark_write(&r->mark, at, VM_RESTORED, &fail) < 0)
-		return job_fail(r->job, "%s", fail.text);
+	memcpy(r->backup->domain, prepared.domain, sizeof r->backup->domain);
+	if (files->new_vm && job_phase(r->job, VT_RESTORE_NEW_PROTECTING) != EX_DONE)
+		return EX_FAILED;
 	rc = dir_move(at, ready, false);
 	if (rc < 0)
 		return job_fail(r->job, "cannot make %s: %s", ready, strerror(-rc));
@@ -194,7 +195,8 @@ static enum exit_code fetch_into(struct restore *r, struct restore_files *files,
 }
 
 enum exit_code restore_fetch(struct restore *r, const struct vt_unitconf *conf,
-			     struct restore_files *files, const char *work, const char *ready)
+			     enum vt_job_phase fetching, struct restore_files *files,
+			     const char *work, const char *ready)
 {
 	struct vt_fail fail = {0};
 	if (r->from[0] && (vt_path_within(work, r->from) || vt_path_within(r->from, work)))
@@ -206,11 +208,12 @@ enum exit_code restore_fetch(struct restore *r, const struct vt_unitconf *conf,
 	if (room_check(r->job, &(struct room_need){conf, "the backup", r->bytes, r->bytes}) !=
 	    EX_DONE)
 		return EX_FAILED;
+	if (fetching != VT_PHASE_NONE && job_phase(r->job, fetching) != EX_DONE)
+		return EX_FAILED;
 	job_set_interrupt_message(
 	    "no VM was changed. What was fetched takes space until the same command is run again");
 	enum exit_code code = fetch_into(r, files, work, ready);
 	if (code != EX_DONE)
 		dir_remove_tree(work, &fail);
-	job_set_interrupt_message(JOB_HALF_DONE);
 	return code;
 }

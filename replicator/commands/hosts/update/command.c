@@ -9,6 +9,7 @@
 #include "base/text/question.h"
 #include "commands/hosts/update/update.h"
 #include "monitoring/status/versions.h"
+#include "commands/job/gate.h"
 
 #define BOOT_TIME "15min"
 #define BOOT_MIN_MS 60000
@@ -110,14 +111,15 @@ static enum exit_code begin(struct job *job, struct vt_update *u)
 {
 	struct vt_fail fail = {0};
 	long seen_due = job->crm->update.due;
-	if (job_claim(job, "") != EX_DONE)
-		return EX_FAILED;
+	enum exit_code code;
+	if (!gate_pass(job, &code))
+		return code;
 	if (!job_refresh(job) || job->crm->update.due != seen_due)
 		return job_fail(job, "the state has changed meanwhile; run the command again");
 	const struct pacemaker_node *node = job_node(job, u->host);
 	vt_update_resume(u, node && node->standby, time(NULL));
-	enum exit_code code = job_finish_cluster_change(job, update_store(job, u, &fail), &fail);
-	errand_group_leave(&job->claim);
+	code = job_finish_cluster_change(job, update_store(job, u, &fail), &fail);
+	gate_step_back(job); /* the update has its own record */
 	return code;
 }
 
@@ -228,7 +230,7 @@ static enum exit_code update(struct job *job, const struct vt_call *call, long b
 
 enum exit_code update_command(const struct vt_call *call)
 {
-	struct job job = {.cmd = call->cmd, .subject = "the site"};
+	struct job job;
 	const char *boot_time = vt_value(call, "boot-time", BOOT_TIME);
 	uint64_t ms = 0;
 	if (!vt_duration_parse(boot_time, 1000, &ms) || ms < BOOT_MIN_MS || ms > BOOT_MAX_MS)
@@ -237,10 +239,13 @@ enum exit_code update_command(const struct vt_call *call)
 				boot_time);
 	if (vt_given(call, "cancel") && vt_given(call, "dry-run"))
 		return vt_error(EX_BAD_USAGE, "give --cancel or --dry-run, not both");
+	if (gate_open(&job, call, VT_JOB_UPDATE) != EX_DONE)
+		return EX_BAD_USAGE;
+	job.subject = "the site";
 	enum exit_code code = job_begin(&job);
 	if (code == EX_DONE)
 		code = update(&job, call, (long)(ms / 1000));
-	return job_end(&job, code);
+	return gate_close(&job, code);
 }
 
 const char update_help[] =

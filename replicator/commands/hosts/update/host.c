@@ -150,7 +150,7 @@ static int await_independence(struct part *p)
 	for (;; poll(NULL, 0, UPDATE_POLL_MS)) {
 		const struct status_unit *unit = unit_on_peer(&p->job);
 		if (unit)
-			mover_refresh(unit->name);
+			job_refresh_status(unit->name, true);
 		if (job_survey(&p->job, "", &p->fail) != 0)
 			return -EBUSY;
 		int rc = check_independence(p);

@@ -17,10 +17,10 @@
 #include "base/os/clock.h"
 #include "cluster/errand/ask.h"
 #include "vm/disks/dirty.h"
-#include "vm/disks/restoring.h"
 #include "vm/files/file.h"
 #include "vm/disks/volume.h"
 #include "vm/inventory/edits.h"
+#include "commands/job/copies.h"
 
 #define DRY_RUN 1
 #define REPAIR_MS (ERRAND_LIMIT_MS * 3 / 4) /* unprotect runs this command as an errand */
@@ -81,15 +81,33 @@ static int check_cluster(const struct destroy_job *j, struct vt_fail *fail)
 static int check_finished(const struct destroy_job *j, struct vt_fail *fail)
 {
 	const char *unit = j->conf.name;
-	const char *unfinished = vm_unfinished_job(j->data);
-	if (!unfinished || j->force)
+	struct vt_job job;
+	if (!job_record_blocks_start(&job, unit, j->data) || j->force)
 		return 0;
 	return vt_fail(fail, -EBUSY,
 		       "its %s is half done. To finish it, put the VM back into the cluster: "
-		       "vmtwin-config apply %s; and when a host has the unit again: vmtwin %s %s. "
-		       "To take the files as they are: vmtwin release %s --force; nothing was "
-		       "changed",
-		       unfinished, unit, unfinished, unit, unit);
+		       "vmtwin-config apply %s; and when a host has the unit again: %s. To take "
+		       "the files as they are: vmtwin release %s --force; nothing was changed",
+		       vt_jobs[job.kind].noun, unit, job.command, unit);
+}
+
+/* A host that has died does not know that its copy is old. One that is away is not waited for. */
+static int check_newest(const struct destroy_job *j, struct vt_fail *fail)
+{
+	struct copies copies;
+	struct job job = {.subject = j->conf.name};
+	bool known = !j->force && job_begin_without_cluster(&job) == EX_DONE &&
+		     vt_unitconf_slot(&j->conf, job.self) >= 0 && job_refresh(&job) &&
+		     job_is_online(&job, vt_unitconf_peer(&j->conf, job.self)) &&
+		     copies_try_read(&job, &j->conf, &copies);
+	job_end(&job, EX_DONE);
+	enum core_newest newest = known ? copies_newest(&copies) : CORE_NEWEST_A;
+	if (newest != CORE_NEWEST_B && newest != CORE_NEWEST_FORK)
+		return 0;
+	return vt_fail(fail, -ESTALE,
+		       "%s has writes that the copy on this host lacks. To keep them, run this "
+		       "command there; to give them up, add --force; nothing was changed",
+		       vt_unitconf_peer(&j->conf, job.self));
 }
 
 /* Returns the definition from which the cluster would start the VM, or NULL with fail. */
@@ -133,7 +151,7 @@ static int before(struct destroy_job *j, struct vt_fail *fail)
 {
 	struct release *r = j->ctx;
 	struct adopted_vm vm = {.conn = NULL};
-	if (check_cluster(j, fail) < 0 || check_finished(j, fail) < 0)
+	if (check_cluster(j, fail) < 0 || check_finished(j, fail) < 0 || check_newest(j, fail) < 0)
 		return fail->code;
 	int rc = adopt_vm_open(&vm, VT_LIBVIRT_URI, j->conf.domain, fail);
 	if (rc == 0 || rc == -ENOENT)
@@ -189,10 +207,11 @@ static void print_done(const struct destroy_job *j, const struct release *r)
 		printf("  libvirt keeps its definition, which was changed since %s/%s.xml was "
 		       "saved\n",
 		       c->directory, c->domain);
-	if (vm_is_half_restored(c->directory))
-		printf("  a restore or revert was half done, so check its files before you start "
-		       "it. Then delete the mark of that job: %s\n",
-		       VT_SHELL("rm", VT_WORD("%s/" VM_RESTORING, c->directory)));
+	struct vt_job job;
+	if (job_record_blocks_start(&job, c->name, c->directory))
+		printf("  its %s was half done, so check its files before you start it\n",
+		       vt_jobs[job.kind].noun);
+	job_record_discard(c->directory);
 	printf("  start it: %s; with the host, each time: %s\n",
 	       VT_SHELL("virsh", "start", VT_DOMAIN_HERE(c->domain)),
 	       VT_SHELL("virsh", "autostart", VT_DOMAIN_HERE(c->domain)));

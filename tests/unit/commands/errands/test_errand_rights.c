@@ -109,6 +109,10 @@ static void a_job_is_begun_only_for_the_pair_and_from_the_list(void **state)
 		     is_refused(3, "begin", "", "two hosts") &&
 		     is_refused(3, "room", "/", "two hosts") &&
 		     is_refused(3, "may-stop", "", "two hosts") &&
+		     is_refused(3, "history", "/\n/", "two hosts") &&
+		     is_refused(3, "keep-record", "{}", "two hosts") &&
+		     is_refused(3, "drop-record", "{}", "two hosts") &&
+		     is_refused(3, "interrupt", "1", "two hosts") &&
 		     is_refused(3, "follow", "1 0", "two hosts");
 	bool peer = is_refused(2, "begin", "force-primary\n--help", "cannot do this") &&
 		    is_refused(2, "room", "no path", "not known") &&

@@ -4,6 +4,7 @@
 
 #include "base/report/ready.h"
 #include "commands/job/rules.h"
+#include "protocol/core/eralog.h"
 
 #define PROTECT(step, ...) \
 	assert_int_equal(protect_decide(&(struct protect_facts){__VA_ARGS__}), PROTECT_##step)
@@ -45,27 +46,56 @@ static void protect_runs_where_the_data_is(void **state)
 	PROTECT(NOWHERE, .asked = true);
 }
 
+/* Each letter is an era: p of the pair, with host 0 as its writer; 0 or 1 of that host alone. */
+static struct unit_history copy_of(enum unit_files files, enum core_standing standing,
+				   const char *eras)
+{
+	struct unit_history history = {files, {.standing = standing}};
+	for (const char *era = eras; *era; era++) {
+		unsigned writer = *era == '1';
+		core_eralog_append(&history.durable.log, (uint64_t)(*era * 100 + (era - eras)),
+				   writer, *era == 'p' ? 3 : 1u << writer, CORE_ERA_CONFIRMED);
+	}
+	return history;
+}
+
+/* `a` is the copy of host 0. The command may be typed on either host. */
+static void expect_keeper(struct unit_history a, struct unit_history b,
+			  enum unprotect_keeper keeper)
+{
+	enum unprotect_keeper mirrored = keeper;
+	if (keeper == KEEPER_HERE || keeper == KEEPER_THERE)
+		mirrored = keeper == KEEPER_HERE ? KEEPER_THERE : KEEPER_HERE;
+	assert_int_equal(unprotect_choose(&a, &b, 0), keeper);
+	assert_int_equal(unprotect_choose(&b, &a, 1), mirrored);
+}
+
+#define STORED(standing, eras) copy_of(UNIT_FILES_IN_STORE, standing, eras)
+#define OUTSIDE(standing, eras) copy_of(UNIT_FILES_OUTSIDE, standing, eras)
+#define NOTHING copy_of(UNIT_HAS_NO_FILES, 0, "")
+
 static void unprotect_never_drops_the_newest_or_the_only_copy(void **state)
 {
 	(void)state;
-	assert_true(unprotect_is_leftover(unprotect_copy_of("nothing\n"), false));
-	assert_true(unprotect_is_leftover(unprotect_copy_of("old\n"), true));
-	assert_false(unprotect_is_leftover(unprotect_copy_of("old\n"), false));
-	assert_false(unprotect_is_leftover(unprotect_copy_of("newest\n"), true));
-	assert_false(unprotect_is_leftover(unprotect_copy_of("ahead\n"), true));
-	assert_false(unprotect_is_leftover(unprotect_copy_of(""), true));
+	expect_keeper(STORED(CORE_SOLO, "0"), NOTHING, KEEPER_HERE);
+	expect_keeper(OUTSIDE(0, ""), NOTHING, KEEPER_NOBODY);
+	expect_keeper(OUTSIDE(0, ""), STORED(CORE_OUTDATED, "0p"), KEEPER_HERE);
+	expect_keeper(OUTSIDE(0, ""), STORED(CORE_PAIRED, "0p"), KEEPER_THERE);
+	expect_keeper(STORED(CORE_OUTDATED, "0p"), NOTHING, KEEPER_UNUSABLE);
+	expect_keeper(STORED(CORE_PAIRED, "0p"), STORED(0, ""), KEEPER_UNUSABLE);
+	expect_keeper(STORED(CORE_SOLO, "0p0"), STORED(CORE_SOLO, "0p1"), KEEPER_FORK);
 }
 
 static void unprotect_keeps_no_copy_that_is_behind(void **state)
 {
 	(void)state;
-	const enum unprotect_copy ahead = unprotect_copy_of("ahead\n");
-	const enum unprotect_copy newest = unprotect_copy_of("newest\n");
-	assert_true(unprotect_is_behind(newest, ahead));
-	assert_false(unprotect_is_behind(newest, newest));
-	assert_false(unprotect_is_behind(ahead, newest));
-	assert_false(unprotect_is_behind(ahead, ahead));
-	assert_true(unprotect_is_behind(unprotect_copy_of("nothing\n"), ahead));
+	expect_keeper(STORED(CORE_PAIRED, "0p"), STORED(CORE_SOLO, "0p1"), KEEPER_THERE);
+	expect_keeper(STORED(CORE_PAIRED, "0p"), OUTSIDE(CORE_SOLO, "0p1"), KEEPER_THERE);
+	expect_keeper(STORED(CORE_PAIRED, "0p"), STORED(CORE_PAIRED, "0p1p"), KEEPER_THERE);
+	expect_keeper(STORED(CORE_OUTDATED, "0p"), STORED(CORE_SOLO, "0p"), KEEPER_THERE);
+	expect_keeper(STORED(CORE_SYNCING, "0p0"), STORED(CORE_SOLO, "0p1"), KEEPER_THERE);
+	expect_keeper(STORED(CORE_PAIRED, "0p"), STORED(CORE_PAIRED, "0p"), KEEPER_HERE);
+	expect_keeper(STORED(CORE_PAIRED, "0p"), OUTSIDE(CORE_PAIRED, "0p"), KEEPER_THERE);
 }
 
 static bool only_vm1(const char *unit)

@@ -282,6 +282,27 @@ static void a_dirty_image_alarms_until_the_vm_runs_without_it(void **state)
 	told_only("vm1 has no dirty image any more");
 }
 
+static void a_half_done_job_alarms_until_it_is_finished(void **state)
+{
+	(void)state;
+	begin(1);
+	struct vt_job *job = &list.unit->host[0].ready.job;
+	*job = (struct vt_job){VT_JOB_SNAPSHOT, VT_SNAPSHOT_TAKING,
+			       .command = "vmtwin snapshot vm1", .runs = true};
+	list.unit->host[1].ready.job = *job;
+	pass(HOUR);
+	nothing_told();
+	job->runs = list.unit->host[1].ready.job.runs = false;
+	pass(HOUR);
+	told_only("The snapshot of vm1 has been half done since");
+	job->runs = list.unit->host[1].ready.job.runs = true;
+	pass(2 * MINUTE);
+	nothing_told();
+	*job = list.unit->host[1].ready.job = (struct vt_job){.kind = VT_JOB_NONE};
+	pass(2 * MINUTE);
+	told_only("vm1 has no half-done job any more");
+}
+
 /* The other host judges and sends all else, and drops this event. */
 static void a_new_cause_is_sent_once_beside_the_previous_release(void **state)
 {
@@ -630,6 +651,7 @@ int main(void)
 	    cmocka_unit_test(writes_are_held),
 	    cmocka_unit_test(a_host_without_vmtwind_may_have_paused_it),
 	    cmocka_unit_test(a_dirty_image_alarms_until_the_vm_runs_without_it),
+	    cmocka_unit_test(a_half_done_job_alarms_until_it_is_finished),
 	    cmocka_unit_test(a_new_cause_is_sent_once_beside_the_previous_release),
 	    cmocka_unit_test(flapping_is_damped),
 	    cmocka_unit_test(late_messages_keep_their_order),

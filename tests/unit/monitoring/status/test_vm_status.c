@@ -89,6 +89,27 @@ static void the_worst_condition_is_first(void **state)
 	assert_false(is_shown("vdc"));
 }
 
+static void a_job_that_has_stopped_the_vm_is_the_cause(void **state)
+{
+	(void)state;
+	crm.resource[0].disabled = true;
+	crm.resource[0].node[0] = '\0';
+	see("job=revert;job-phase=stopping;job-command=vmtwin revert vm1;");
+	assert_string_equal(unit->vm.command, "vmtwin revert vm1");
+	assert_true(is_shown("\"undo\": \"vmtwin start vm1\""));
+	see("job=snapshot;job-phase=taking;job-command=vmtwin snapshot vm1;");
+	assert_string_equal(unit->vm.command, "vmtwin start vm1");
+}
+
+static void an_outdated_copy_does_not_tell_of_a_job(void **state)
+{
+	(void)state;
+	see("uptodate=0;job=revert;job-phase=replacing;job-command=vmtwin revert vm1;");
+	assert_false(is_shown("vmtwin revert vm1"));
+	see("uptodate=0;job=delete;job-phase=leaving;job-command=vmtwin delete vm1;");
+	assert_true(is_shown("vmtwin delete vm1"));
+}
+
 static void a_full_host_offers_the_other_one(void **state)
 {
 	(void)state;
@@ -232,7 +253,7 @@ static void a_half_restored_vm_is_not_to_be_started(void **state)
 	(void)state;
 	crm.resource[0].disabled = true;
 	crm.resource[0].node[0] = '\0';
-	see("ready=no;ready-restoring=1;ready-command=vmtwin restore vm1;");
+	see("ready=no;job=restore;job-phase=replacing;job-command=vmtwin restore vm1;");
 	assert_string_equal(unit->vm.command, "vmtwin restore vm1");
 	assert_false(is_shown("vmtwin start"));
 }
@@ -286,6 +307,8 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 	    cmocka_unit_test_setup(the_worst_condition_is_first, well),
 	    cmocka_unit_test_setup(a_half_restored_vm_is_not_to_be_started, well),
+	    cmocka_unit_test_setup(a_job_that_has_stopped_the_vm_is_the_cause, well),
+	    cmocka_unit_test_setup(an_outdated_copy_does_not_tell_of_a_job, well),
 	    cmocka_unit_test_setup(a_full_host_offers_the_other_one, well),
 	    cmocka_unit_test_setup(a_dirty_image_has_a_way_out, well),
 	    cmocka_unit_test_setup(a_vm_may_run_past_the_cluster, well),

@@ -25,11 +25,11 @@ static bool holds(const char *script)
 	return system(expand(all)) == 0; /* NOLINT(cert-env33-c) */
 }
 
-#define IS(kind) "diff -r -x unused -x '.restor*' vm " kind " >/dev/null"
+#define IS(kind) "diff -r -x unused -x " JOB_RECORD " vm " kind " >/dev/null"
 
 static void each_step(void **state)
 {
-	struct restore_mark wrote = {"a point", "vm1", "m", 86400, false, true}, mark;
+	const struct job_backup backup = {"a point", "vm1", "m", 86400};
 	struct vt_fail why;
 	char directory[64];
 	int steps = 0;
@@ -39,24 +39,20 @@ static void each_step(void **state)
 	snprintf(directory, sizeof directory, "%s/vm", top);
 	for (;; steps++) {
 		assert_true(holds("rm -r vm; cp -a old vm; mkdir -p vm/" VM_RESTORE_WORK
-				  "; cp -a new vm/" RESTORE_READY));
-		assert_false(restore_can_resume(directory));
-		assert_int_equal(restore_mark_write(&wrote, directory, VM_RESTORING, &why), 0);
+				  "; cp -a new vm/" RESTORE_READY "; touch vm/" JOB_RECORD));
 		renames_left = steps;
-		if (restore_swap(&wrote, directory, &why) == 0)
+		if (restore_swap(&backup, directory, &why) == 0)
 			break;
 		/* This is all that an older agent goes by. */
 		assert_true(holds("test ! -e vm/m.xml || " IS("old") " || " IS("new")));
-		assert_true(vm_is_half_restored(directory) && restore_can_resume(directory));
-		assert_true(restore_mark_read(&mark, directory, VM_RESTORING));
-		assert_true(mark.starts && !mark.new_vm && strcmp(mark.source, "a point") == 0);
+		assert_true(restore_has_prepared(directory));
 		renames_left = 100;
-		assert_int_equal(restore_swap(&mark, directory, &why), 0);
-		assert_false(vm_is_half_restored(directory));
+		assert_int_equal(restore_swap(&backup, directory, &why), 0);
+		assert_true(holds("test -e vm/" JOB_RECORD));
 		assert_true(
 		    holds(IS("new") "; diff -r old vm/unused/before-restore-19700102T000000Z"));
 	}
-	assert_int_equal(steps, 14);
+	assert_int_equal(steps, 13);
 }
 
 int main(void)

@@ -408,9 +408,10 @@ static void no_command_is_advised_that_fails(void **state)
 	(void)state;
 	define("<interface type='bridge'><source bridge='VM Network'/></interface>", NULL);
 	expect(VT_READY_NO, VT_READY_HOST, "virsh edit " VM_UUID, "");
-	d->unfinished = "restore";
+	d->job =
+	    (struct vt_job){VT_JOB_RESTORE, VT_RESTORE_REPLACING, .command = "vmtwin restore vm1"};
 	expect(VT_READY_NO, VT_READY_DATA, "was interrupted", "vmtwin restore vm1");
-	d->being_restored = true;
+	d->job.runs = true;
 	expect(VT_READY_NO, VT_READY_DATA, "is under way", "");
 }
 

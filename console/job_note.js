@@ -1,0 +1,39 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+// A unit's job, as the hosts report it. It may have been begun anywhere, also by this page before it was reloaded.
+import { button } from "./actions.js";
+import { badge, h, prose } from "./dom.js";
+
+/** @typedef {import("./actions.js").Action} Action */
+
+const ASKS_FIRST = ["revert", "restore", "delete"];
+
+/** The words after "vmtwin", or null if the command needs a shell's quoting. @param {string | null} command */
+function argvOf(command) {
+	return command && !command.includes("'") ? command.split(" ").slice(1) : null;
+}
+
+/** @param {string} subject @param {UnitJob} job @returns {Action[]} */
+function actionsOf(subject, job) {
+	const finish = argvOf(job.command);
+	const undo = argvOf(job.undo);
+	const grave = ASKS_FIRST.includes(finish?.[0] ?? "");
+	if (job.state === "running")
+		return [{ label: "Follow", subject, text: "The job's output is shown from its beginning.", argv: () => ["follow", subject] }];
+	return [
+		...finish ? [{
+			label: "Finish", subject, grave,
+			text: `The job goes on where it was interrupted.${grave ? " The VM loses what it has written since." : ""}`,
+			argv: () => [...finish, ...grave ? ["--yes"] : []],
+		}] : [],
+		...undo ? [{ label: "Take back", subject, text: "What the job has begun is undone.", argv: () => undo }] : [],
+	];
+}
+
+/** @param {Unit} unit */
+export function jobNote({ unit, job }) {
+	if (!job)
+		return null;
+	const text = job.state === "running" ? `\`${job.command}\` runs on ${job.host}.` : `I${job.text.slice(1)}.`;
+	return h("p.job", {}, job.state === "running" ? badge("unknown", "Under way") : badge("orange", "Half done"), " ", prose(text),
+		h("span.buttons", {}, actionsOf(unit, job).map(button)));
+}

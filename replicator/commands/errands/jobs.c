@@ -1,0 +1,106 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "commands/errands/jobs.h"
+
+#include <errno.h>
+#include <glib.h>
+#include <inttypes.h>
+#include <unistd.h>
+
+#include "base/job/run.h"
+#include "base/os/child.h"
+#include "base/text/shell.h"
+#include "cluster/errand/claim.h"
+#include "vm/job/record.h"
+
+#define READ_MS 3000
+#define CHANGE_MS 60000 /* the files of a backup may go with a record */
+
+typedef int work_fn(const struct job_errand *e);
+
+/* The unit's disk or its mount may hang, and other errands must not wait for that. */
+static enum exit_code in_child(const struct job_errand *e, work_fn *work, int limit_ms)
+{
+	fflush(e->out);
+	pid_t pid = vt_child_fork();
+	if (pid == 0) {
+		int rc = work(e);
+		fflush(e->out);
+		_exit(-rc);
+	}
+	int error = vt_child_finish(pid, limit_ms);
+	if (error == 0)
+		return EX_DONE;
+	fprintf(e->out, "the record of its job cannot be used: %s\n", strerror(ABS(error)));
+	return EX_FAILED;
+}
+
+static int show_record(const struct job_errand *e)
+{
+	struct job_record record;
+	const char *files = VT_WORD("%s/data", e->conf ? e->conf->store : "");
+	if (!job_record_find(&record, e->unit, e->conf ? files : NULL))
+		return 0;
+	g_autofree char *text = job_record_encode(&record);
+	fputs(text, e->out);
+	return 0;
+}
+
+enum exit_code errand_show_record(const struct job_errand *e)
+{
+	return in_child(e, show_record, READ_MS);
+}
+
+static int keep_record(const struct job_errand *e)
+{
+	struct job_record record;
+	if (!job_record_decode(&record, e->text) || !vt_job_has(record.job.kind, VT_JOB_OF_HOSTS))
+		return -EINVAL;
+	return job_record_write(&record, e->unit, NULL);
+}
+
+enum exit_code errand_keep_record(const struct job_errand *e)
+{
+	return in_child(e, keep_record, CHANGE_MS);
+}
+
+static int drop_record(const struct job_errand *e)
+{
+	struct job_record record;
+	if (!job_record_decode(&record, e->text) ||
+	    (!e->conf && !vt_job_has(record.job.kind, VT_JOB_OF_HOSTS)))
+		return -EINVAL;
+	return job_record_remove(record.job.phase, e->unit, e->conf ? e->conf->directory : NULL);
+}
+
+enum exit_code errand_drop_record(const struct job_errand *e)
+{
+	return in_child(e, drop_record, CHANGE_MS);
+}
+
+static int stay_off(const struct job_errand *e)
+{
+	char holder[CLAIM_NAME_MAX];
+	struct job_record record;
+	if (!e->conf || !job_record_read(&record, e->unit, VT_WORD("%s/data", e->conf->store)) ||
+	    vt_job_has(record.job.kind, VT_JOB_OF_HOSTS) ||
+	    claim_find(CLAIM_OF_COMMAND, e->unit, holder) != 0)
+		return 0;
+	if (vt_gate_decide(VT_JOB_STOP, record.job.phase, false) == VT_GATE_REPLACES)
+		return job_record_remove(record.job.phase, e->unit, e->conf->directory);
+	if (vt_job_is_old_mark(&record.job))
+		return 0;
+	record.starts = false;
+	return job_record_write(&record, e->unit, e->conf->directory);
+}
+
+enum exit_code errand_stay_off(const struct job_errand *e)
+{
+	return in_child(e, stay_off, CHANGE_MS);
+}
+
+enum exit_code errand_show_last_job(const struct job_errand *e)
+{
+	const struct vt_job job = vt_job_last_run(e->unit).job;
+	fprintf(e->out, "%" PRId64 " %d\n", job.began, job.runs);
+	return EX_DONE;
+}

@@ -1,0 +1,152 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "commands/job/detach.h"
+
+#include <inttypes.h>
+#include <poll.h>
+#include <signal.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include "base/job/run.h"
+#include "base/os/pidfd.h"
+#include "commands/job/progress_line.h"
+
+#define FOLLOW_MS 50
+
+struct following {
+	const char *unit;
+	struct vt_job_files files;
+	off_t offset[VT_RUN_STATE];
+	bool has_bar;
+	pid_t pid; /* the job, if it is this process's child; else 0 */
+	int status;
+};
+
+static void copy_new(struct following *f, int file, FILE *to)
+{
+	char bytes[4096];
+	for (ssize_t n; (n = pread(f->files.fd[file], bytes, sizeof bytes, f->offset[file])) > 0;) {
+		progress_line_clear(stdout, &f->has_bar);
+		fwrite(bytes, 1, (size_t)n, to);
+		f->offset[file] += n;
+	}
+	fflush(to);
+}
+
+static void show(struct following *f, const char *progress)
+{
+	copy_new(f, VT_RUN_OUTPUT, stdout);
+	copy_new(f, VT_RUN_ERRORS, stderr);
+	if (progress[0] && isatty(STDOUT_FILENO) == 1)
+		progress_line_draw(stdout, &f->has_bar, "%s", progress);
+	else
+		progress_line_clear(stdout, &f->has_bar);
+}
+
+static volatile sig_atomic_t interrupted;
+
+static void on_interrupt(int signal_number)
+{
+	(void)signal_number;
+	interrupted = 1;
+}
+
+static void interrupt(struct following *f, const struct vt_job_run *run)
+{
+	interrupted = 0;
+	if (f->pid && run->cancels) {
+		kill(f->pid, SIGINT);
+		return;
+	}
+	show(f, "");
+	job_end_by_interrupt(VT_WORD("the job goes on; to follow it again, run `%s`",
+				     VT_SHELL("vmtwin", "follow", f->unit[0] ? f->unit : NULL)));
+}
+
+/* Returns the job's last state. */
+static struct vt_job_run follow_to_end(struct following *f)
+{
+	struct pollfd child = {.fd = -1, .events = POLLIN};
+	if (f->pid)
+		child.fd = vt_pidfd_open(f->pid);
+	sighandler_t before = signal(SIGINT, on_interrupt);
+	struct vt_job_run run;
+	for (bool runs = true; runs;) {
+		runs = !f->pid || waitpid(f->pid, &f->status, WNOHANG) == 0;
+		run = vt_job_run_read(&f->files);
+		runs &= f->pid || run.job.runs;
+		show(f, runs ? run.progress : "");
+		if (runs && interrupted)
+			interrupt(f, &run);
+		if (runs)
+			poll(&child, 1, FOLLOW_MS);
+	}
+	signal(SIGINT, before);
+	if (child.fd >= 0)
+		close(child.fd);
+	vt_job_files_close(&f->files);
+	return run;
+}
+
+static enum exit_code report_killed(const struct job *job, const char *command)
+{
+	return vt_command_error(job->cmd, EX_FAILED,
+				"%s: the job was killed, and may be half done; run `%s` again",
+				job->subject, command);
+}
+
+bool job_detach(const struct job *job, enum exit_code *code)
+{
+	struct following f = {.unit = job->unit};
+	if (job->dry_run || vt_job_has(job->kind, VT_JOB_BRIEF) || vt_job_files_make(&f.files) < 0)
+		return false;
+	vt_reset_sigchld();
+	fflush(NULL);
+	f.pid = fork();
+	if (f.pid == 0)
+		detached_begin(&f.files);
+	else if (f.pid < 0)
+		vt_job_files_close(&f.files);
+	if (f.pid <= 0)
+		return false;
+	follow_to_end(&f);
+	if (WIFEXITED(f.status))
+		*code = (enum exit_code)WEXITSTATUS(f.status);
+	else if (WTERMSIG(f.status) == SIGINT)
+		job_end_by_interrupt(NULL);
+	else
+		*code = report_killed(job, job->record.job.command);
+	return true;
+}
+
+/* ---- following it again ---------------------------------------------------------------------- */
+
+/* A job that runs is later than any that has ended. */
+static bool is_on_other_host(struct job *job, const char *unit)
+{
+	int64_t began;
+	int runs;
+	const struct vt_job here = vt_job_last_run(unit).job;
+	if (here.runs || job_is_relayed() || !job_ask_peer(job, "last-job", unit))
+		return false;
+	return sscanf(job->output, "%" SCNd64 " %d", &began, &runs) == 2 &&
+	       (runs || began > here.began);
+}
+
+enum exit_code job_follow(struct job *job, const char *unit)
+{
+	struct following f = {.unit = unit};
+	if (is_on_other_host(job, unit))
+		return job_relay_job(job, job->other, ARGV("follow", unit[0] ? unit : NULL));
+	if (vt_job_files_open(&f.files, unit) < 0) {
+		job_print(job, "no job has run since this host was started");
+		return EX_DONE;
+	}
+	const struct vt_job followed = vt_job_run_read(&f.files).job;
+	job_print(job, "`%s` %s on %s", followed.command, followed.runs ? "runs" : "has run",
+		  followed.host);
+	int code = follow_to_end(&f).code;
+	if (code < 0)
+		return report_killed(job, followed.command);
+	return (enum exit_code)code;
+}

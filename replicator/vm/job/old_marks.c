@@ -1,0 +1,88 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "vm/job/old_marks.h"
+
+#include <fcntl.h>
+#include <glib.h>
+#include <unistd.h>
+
+#include "base/os/spawn.h"
+#include "base/text/shell.h"
+#include "vm/files/snapshot_names.h"
+#include "vm/unit/dirs.h"
+
+#define RESTORING ".restoring"
+#define RESTORED ".restored"
+#define REVERT "revert\n" /* in RESTORING, in the place of a restore's keys */
+#define REVERT_STARTS SNAPSHOT_DIR "/starts"
+
+/* Returns the mark's length, or -1 if there is none. */
+static ssize_t read_mark(const char *files, const char *name, char bytes[VT_KV_MAX])
+{
+	int fd =
+	    open(VT_WORD("%s/%s", files, name), O_RDONLY | O_NOFOLLOW | O_NONBLOCK | O_CLOEXEC);
+	if (fd < 0)
+		return -1;
+	ssize_t len = read(fd, bytes, VT_KV_MAX);
+	close(fd);
+	return MAX(len, 0);
+}
+
+static const char *text_of(const struct vt_kv *kv, const char *key)
+{
+	const char *value = vt_kv_get(kv, key);
+	return value ? value : "";
+}
+
+static enum vt_job_phase take_restore(struct job_record *record, const struct vt_kv *kv, bool done)
+{
+	struct job_backup *backup = &record->backup;
+	record->starts = vt_kv_long(kv, "starts", 0) != 0;
+	backup->replaced = vt_kv_long(kv, "begun", 0);
+	g_strlcpy(backup->source, text_of(kv, "source"), sizeof backup->source);
+	g_strlcpy(backup->unit, text_of(kv, "unit"), sizeof backup->unit);
+	g_strlcpy(backup->domain, text_of(kv, "domain"), sizeof backup->domain);
+	if (!done)
+		return backup->source[0] ? VT_RESTORE_REPLACING : VT_RESTORE_REFETCHING;
+	return vt_kv_long(kv, "new", 0) ? VT_RESTORE_NEW_PROTECTING : VT_RESTORE_STARTING;
+}
+
+static void set_words(struct job_record *record, const char *unit)
+{
+	const char *original = record->backup.unit;
+	if (record->job.kind == VT_JOB_RESTORE_NEW && strcmp(original, unit) != 0)
+		job_record_set_words(record, ARGV("restore", original, "--as", unit));
+	else
+		job_record_set_words(record, ARGV(vt_jobs[record->job.kind].command, unit));
+}
+
+bool job_old_marks_read(struct job_record *record, const char *unit, const char *files)
+{
+	char bytes[VT_KV_MAX];
+	struct vt_kv kv;
+	ssize_t len = read_mark(files, RESTORING, bytes);
+	bool done = len < 0;
+	if (done)
+		len = read_mark(files, RESTORED, bytes);
+	*record = (struct job_record){.starts = false};
+	if (len < 0)
+		return false;
+	if (len == strlen(REVERT) && memcmp(bytes, REVERT, strlen(REVERT)) == 0) {
+		record->job.phase = VT_REVERT_REPLACING;
+		record->starts = access(VT_WORD("%s/" REVERT_STARTS, files), F_OK) == 0;
+	} else {
+		vt_kv_decode(&kv, bytes, (size_t)len);
+		record->job.phase = take_restore(record, &kv, done);
+	}
+	record->job.kind = vt_phases[record->job.phase].kind;
+	set_words(record, unit);
+	return true;
+}
+
+int job_old_marks_remove(const char *files)
+{
+	int rc = 0;
+	for (const char *const *mark = ARGV(RESTORING, RESTORED, REVERT_STARTS); *mark && rc == 0;
+	     mark++)
+		rc = dir_unlink(files, *mark);
+	return rc;
+}

@@ -1,0 +1,13 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* The marks of a restore or revert that release 0.5.0 has left half done, read as a record. */
+#ifndef VMTWIN_VM_JOB_OLD_MARKS_H
+#define VMTWIN_VM_JOB_OLD_MARKS_H
+
+#include "vm/job/record.h"
+
+/* Returns true, with *record filled in, if the unit's files have such a mark. */
+bool job_old_marks_read(struct job_record *record, const char *unit, const char *files);
+/* Removes the marks durably. Returns 0 or a negative errno. */
+int job_old_marks_remove(const char *files);
+
+#endif
