@@ -1,0 +1,280 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+# shellcheck shell=bash disable=SC2016,SC2034,SC2154,SC2317 # sourced by the topics that play jobs, after test.sh
+# Plays jobs and faults, follows the advice of status, and compares the VM's second disk with a model.
+#
+# A step is JOB:HOST:MANNER[:DETAIL]. JOB is a name from the product's table, and HOST is vm or other. The manners are:
+#   alone            nothing else happens
+#   with:JOB         that job is typed on the other host at the same moment
+#   kill:AT, cut:AT  it is killed, or its host loses the power, at its step number AT or in its phase of that name
+#   link, daemon     the data link is cut meanwhile, or vmtwind is killed
+#   then-cut         when all is green again, the VM's host loses the power
+
+# shellcheck source=SCRIPTDIR/jobs.sh
+. "$test_home/lib/jobs.sh"
+
+readonly kinds=$repo/replicator/base/job/kinds.c slots=6
+readonly unit_files=/etc/vmtwin/units
+declare -A in_snapshot=() # by its time
+model=() in_backup='' writes=0 played=()
+
+# Like check, but the command may change the model.
+check_here() { # WHAT CMD...
+	if "${@:2}" >"$world/checked" 2>&1; then pass "$1"; else fail "$1" "$(cat "$world/checked")"; fi
+}
+
+# ---- the jobs ----------------------------------------------------------------------------------------------------
+
+all_jobs() { sed -n 's/^    \[VT_JOB_[A-Z_]*\] = {"\([a-z-]*\)",.*/\1/p' "$kinds"; }
+all_phases() { # prints JOB:PHASE
+	awk -F'[][{},"]+' '/^    \[VT_JOB_[A-Z_]*\] = \{"/ { name[$2] = $4 } /^    \[VT_[A-Z_]*\] = \{VT_JOB_/ { print name[$4] ":" $6 }' "$kinds"
+}
+
+# Sets words. It fails for a job that it does not know, and leaves them empty for one that a lab cannot run.
+words_of() { # JOB
+	case $1 in
+	start | stop | restart | move | tune-disks | repair-disks | snapshot | protect | unprotect) words=("$1" vm1) ;;
+	move-by-restart) words=(move vm1 --restart) ;;
+	set) words=(set vm1 "restarts=$((writes % 7 + 2))") ;;
+	add-disk) words=(add-disk vm1 "$((writes + 8))M") ;;
+	grow-disk) words=(grow-disk vm1 vdb "$((writes + 64))M") ;;
+	import-disk) words=(import-disk vm1 "${outside:-vdb}") ;;
+	undo-repair) words=(verify vm1 --undo 20200101-000000 --yes) ;;
+	delete-snapshot) words=(snapshot vm1 --delete) ;;
+	revert | restore) words=("$1" vm1 --yes) ;;
+	restore-new) words=(restore vm1 --as vm2) ;;
+	delete) words=(delete vm2 --yes) ;;
+	standby | unstandby) words=("$1" "$(vm_host)") ;;
+	update) words=() ;; # It needs systemd: see tests/machines.
+	*) return 1 ;;
+	esac
+}
+knows_all_jobs() {
+	local name words
+	for name in $(all_jobs); do words_of "$name" || { echo "nothing says how to type $name"; return 1; }; done
+	[ -n "$name" ]
+}
+
+has_unit() { quiet_on host1 test -e "$unit_files/$1.conf" || quiet_on host2 test -e "$unit_files/$1.conf"; } # UNIT
+snapshot_time() { job "$(vm_host)" status vm1 --json | jq -r '.units[0].snapshot.time // empty'; }
+has_snapshot() { quiet_on "$(vm_host)" test -d "$vm_dir/vmtwin-snapshot"; }
+has_snapshot_or_gets_one() { has_snapshot || { job "$(vm_host)" snapshot vm1 && learn_snapshot; }; }
+gets_disk_outside() {
+	local image=/var/lib/libvirt/images/outside-$writes.raw host
+	host=$(vm_host)
+	outside=$(comm -23 <(printf 'vd%s\n' {a..z}) <(virsh_on "$host" domblklist vm1 | awk '{ print $1 }' | sort) | head -n 1)
+	on "$host" truncate -s 8M "$image" && virsh_on "$host" attach-disk vm1 "$image" "$outside" --config && job "$host" restart vm1 --force
+}
+
+# Gives the job something to do.
+prepare() { # JOB
+	outside=''
+	case $1 in
+	revert | delete-snapshot) has_snapshot_or_gets_one ;;
+	snapshot | unprotect) ! has_snapshot || job "$(vm_host)" snapshot vm1 --delete ;;
+	import-disk) gets_disk_outside ;;
+	delete) has_unit vm2 || job "$(vm_host)" restore vm1 --as vm2 ;;
+	restore-new) ! has_unit vm2 || job "$(vm_host)" delete vm2 --yes ;;
+	protect) prepare unprotect && typed "$(vm_host)" unprotect vm1 && runs_as_ordinary_vm ;;
+	esac
+}
+
+typed() { job "$@" 2>&1 | tee -a "$world/all-said"; return "${PIPESTATUS[0]}"; } # HOST WORD...
+
+# ---- the model ---------------------------------------------------------------------------------------------------
+
+content() {
+	local host slot reads=()
+	host=$(vm_host) || return
+	for ((slot = 0; slot < slots; slot++)); do reads+=(-c "read -v ${slot}M 1"); done
+	on "$host" qemu-io -r -U "${reads[@]}" "$(disk_of "$host" vdb)" | awk '/^[0-9a-f]+:/ { printf "%s%s", gap, $2; gap = " " }'
+}
+guest_writes() {
+	local slot=$((++writes * 5 % slots)) value=$((writes % 255 + 1))
+	on_vdb "write -P $value ${slot}M 64k" && on_vdb flush && printf -v "model[$slot]" %02x $value
+}
+learn_snapshot() {
+	has_snapshot || return 0
+	local time
+	time=$(on "$(vm_host)" cat "$vm_dir/vmtwin-snapshot/time") && : "${in_snapshot[$time]:=${model[*]}}"
+}
+content_after() { # JOB, if it does all its work
+	case $1 in
+	revert) has_snapshot && echo "${in_snapshot[$(on "$(vm_host)" cat "$vm_dir/vmtwin-snapshot/time")]}" || echo "${model[*]}" ;;
+	restore) echo "$in_backup" ;;
+	*) echo "${model[*]}" ;;
+	esac
+}
+holds_one_of() { # CONTENT...
+	local now allowed
+	now=$(content)
+	for allowed in "$@"; do
+		[ "$now" != "$allowed" ] || { read -ra model <<<"$now" && learn_snapshot; return; }
+	done
+	printf 'the disk has\n%s\nand not\n' "$now"
+	printf '%s\n' "$@"
+	return 1
+}
+
+# What a refusal must leave as it is.
+fingerprint() {
+	local host
+	host=$(vm_host) || return
+	echo "$host $(boots)"
+	on "$host" cibadmin --query --scope resources
+	on "$host" cibadmin --query --scope constraints
+	on "$host" find "$vm_dir" "$unit_files" -not -name '.*' | sort
+}
+
+begin_model() {
+	local image=$vm_dir/data.qcow2
+	need "the test can type every job" knows_all_jobs
+	need "an image as virt-install makes it" on "$(vm_host)" qemu-img create -q -f qcow2 -o lazy_refcounts=on,preallocation=metadata "$image" 64M
+	need "it is the VM's second disk" restarts_with "s|type='raw' cache='none'/><source file='$vm_dir/data.raw'|type='qcow2' cache='none' discard='unmap'/><source file='$image'|"
+	read -ra model <<<"$(content)"
+	check_here "the guest writes" guest_writes || exit
+	use_engine borg
+	back_up
+	in_backup=${model[*]}
+	cp "$build/lab-tools/step.so" "$world/"
+}
+
+# ---- the operator ------------------------------------------------------------------------------------------------
+
+both_are_back() {
+	quiet_on host1 pgrep -x vmtwin-errands && quiet_on host2 pgrep -x vmtwin-errands &&
+		quiet_on host1 timeout 15 crm_mon -1 --output-as=xml | grep -c '<node .* online="true" .* pending="false" unclean="false"' | grep -qx 2
+}
+no_job_runs() { denies on host1 pgrep -x vmtwin-job && denies on host2 pgrep -x vmtwin-job; }
+
+# Does what unprotect has said.
+runs_as_ordinary_vm() {
+	local keeper
+	keeper=$(sed -n 's/.* is an ordinary VM on \(host.\) now.*/\1/p' "$world/all-said" | tail -n 1)
+	[ -n "$keeper" ] || { echo "unprotect has not said where the VM is"; return 1; }
+	on "$(other "$keeper")" rm -rf "$vm_dir" "$store" && on "$(other "$keeper")" sync -f /var || return
+	quiet_on "$(other "$keeper")" virsh -q undefine vm1
+	vm_runs_on "$keeper" || virsh_on "$keeper" start vm1
+}
+
+# Prints what status advises now, as HOST and COMMAND. A half-done job goes first.
+advice() {
+	local host
+	for host in host1 host2; do job "$host" status --json 2>/dev/null; done | jq -rs '
+		[(.[].units[] | select(.job.state == "interrupted") | "\(.hosts[0].host) \(.job.command)"),
+		 (.[].units[] | select(.name == "vm1" and .job == null and .health.command) | "\(.health.host) \(.health.command)")][0] // empty'
+}
+is_at_rest() { [ -z "$(advice)" ] && is_green && has_no_record; }
+has_lasting_advice() {
+	local before=$advised
+	advised=$(advice)
+	[ -n "$advised" ] && [ "$advised" = "$before" ] && no_job_runs
+}
+
+# Types what status advises until all is green, and confirms what it is asked.
+settle() {
+	local advised host command
+	wait_for 240 both_are_back >/dev/null && wait_for 300 no_job_runs || tell_state || return
+	for _ in 1 2 3 4 5 6; do
+		if ! has_unit vm1; then
+			vm_host >/dev/null 2>&1 || runs_as_ordinary_vm || return
+			typed "$(vm_host)" protect vm1 || return
+		fi
+		advised=''
+		wait_for 180 eval 'is_at_rest || has_lasting_advice' || tell_state || return
+		! is_at_rest || return 0
+		read -r host command <<<"$advised"
+		[ -n "$command" ] || continue
+		[[ $command != 'vmtwin '@(revert|restore|delete)* ]] || command+=' --yes'
+		echo "on $host: $command"
+		on "$host" timeout 400 bash -c "$command" </dev/null 2>&1 | tee -a "$world/all-said"
+		[ "${PIPESTATUS[0]}" = 0 ] || tell_state || return
+	done
+	tell_state
+}
+
+nothing_is_left_over() {
+	local host
+	host=$(vm_host)
+	has_no_record && says_nothing on "$host" find "$vm_dir" -name '*.unfinished' -o -name restoring &&
+		says_nothing on "$host" find "${vm_dir%/*}" -maxdepth 1 -name '.vmtwin-restoring-*' &&
+		lacks 'cli-(ban|prefer)' on "$host" cibadmin --query --scope constraints &&
+		says 0 '"return":\[\]' virsh_on "$host" qemu-monitor-command vm1 '{"execute":"query-block-jobs"}'
+}
+
+# ---- a step ------------------------------------------------------------------------------------------------------
+
+# Sets step, which is empty if the job has ended before that point, and code.
+interrupt_at() { # HOST kill|cut AT WORD...
+	local pid point=(VT_STEP=1 "VT_STEP_PHASE=$3")
+	[[ $3 != [0-9]* ]] || point=("VT_STEP=$3")
+	[ "$2" != kill ] || point+=(VT_STEP_KILL=1)
+	rm -f "$world/step"
+	on "$1" timeout 900 env LD_PRELOAD=/run/world/step.so VT_STEP_FILE=/run/world/step VT_STEP_FINE=1 "${point[@]}" vmtwin "${@:4}" \
+		>"$world/said" 2>&1 </dev/null &
+	pid=$!
+	wait_for 900 eval "[ -s '$world/step' ] || ! kill -0 $pid 2>/dev/null"
+	step=$(cat "$world/step" 2>/dev/null)
+	[ -z "$step" ] || [ "$2" = kill ] || lab power-cut "$lab_name" "$1"
+	rm -f "$world/step"
+	wait $pid 2>/dev/null
+	code=$?
+	cat "$world/said" >>"$world/all-said"
+}
+
+# Sets code, and adds to allowed what a second job may leave.
+act() { # HOST MANNER DETAIL WORD...
+	local pid words
+	step=''
+	case $2 in
+	kill | cut)
+		interrupt_at "$@"
+		return
+		;;
+	with)
+		allowed+=("$(content_after "$3")")
+		words_of "$3"
+		typed "$(other "$1")" "${words[@]}" >/dev/null &
+		;;
+	link) (let_run 1 && drop_ports 'tcp dport 7790 drop' && let_run 3 && mend_ports) & ;;
+	daemon) (let_run 1 && on "$1" kill -KILL "$(service_pid "$1" vmtwind)") & ;;
+	*) true & ;;
+	esac
+	pid=$!
+	typed "$1" "${@:4}" >"$world/said"
+	code=$?
+	wait $pid
+}
+
+play() { # STEP
+	local name place manner detail host words before allowed done_content
+	IFS=: read -r name place manner detail <<<"$1"
+	played+=("$1")
+	check_here "$1: it has something to do" prepare "$name" || return
+	guest_writes || { fail "$1: the guest cannot write"; return 1; }
+	host=$(vm_host) before=$(fingerprint) done_content=$(content_after "$name")
+	[ "$place" = vm ] || host=$(other "$host")
+	allowed=("${model[*]}" "$done_content")
+	words_of "$name"
+	act "$host" "$manner" "$detail" "${words[@]}"
+	[[ $detail != [a-z]* || $manner = with ]] || check "$1: it has reached that phase" eval '[ -n "$step" ] || ! cat "$world/said"' || return
+	if [ "$manner" != with ] && [ "$code" = 0 ]; then
+		allowed=("$done_content")
+	elif [ "$manner" = alone ] && grep -q 'nothing was changed' "$world/said"; then
+		allowed=("${model[*]}")
+		check "$1: its refusal has changed nothing" are_equal "$before" "$(fingerprint)" || return
+	fi
+	check "$1: the advice of status makes it green" settle || { cat "$world/said"; return 1; }
+	if [ "$manner" = then-cut ]; then
+		lab power-cut "$lab_name" "$(vm_host)"
+		check "$1: green survives a power cut" settle || return
+	fi
+	check_here "$1: the disk has what the model says" holds_one_of "${allowed[@]}"
+}
+
+play_all() { # STEP...
+	local one
+	for one in "$@"; do
+		play "$one" || { note "to play it again: VT_STEPS='${played[*]}'"; return; }
+	done
+	check "nothing is left over" nothing_is_left_over
+}
