@@ -82,6 +82,21 @@ void images_watch(const struct images *images, const char *path)
 				strlen(VT_WRITER_OPEN), 0);
 }
 
+/* Each host dates a write by its own clock, but a time that is set through the mount is mirrored.
+ */
+void images_share_stamp(const struct images *images, const char *path, struct image_stamp stamp)
+{
+	struct stat st;
+	if (stamp.written_ns == 0)
+		return;
+	const struct vt_layer file = vt_layers_locate(*images->where, path);
+	if (file.place == VT_IN_UNIT && lstat(file.now, &st) == 0 &&
+	    images_same_stamp(stamp, images_stamp((uint64_t)st.st_size, st.st_mtim)))
+		utimensat(AT_FDCWD, file.now,
+			  (const struct timespec[]){{.tv_nsec = UTIME_OMIT}, st.st_mtim},
+			  AT_SYMLINK_NOFOLLOW);
+}
+
 /*
  * Adds the image that `file` has the bytes of. fd is that file, or negative if its head cannot be
  * read. Returns NULL if the file has gone.

@@ -53,6 +53,9 @@ struct image *images_add(struct images *images, const char *path, const char *ba
 /* Has the mount record when QEMU closes this image. The other host then knows that too. */
 void images_watch(const struct images *images, const char *path);
 
+/* Gives the other host's copy the time of this stamp, if the image still has that stamp here. */
+void images_share_stamp(const struct images *images, const char *path, struct image_stamp stamp);
+
 /* Returns true if `lower` is a direct or indirect backing file of `upper`. */
 bool images_is_below(struct images *images, const char *lower, const char *upper);
 /* Returns the stamp of a sound file with this size and time. */

@@ -407,6 +407,19 @@ static void watch_tops(const struct records *r)
 				images_watch(r->images, disk->top->path);
 }
 
+/* A stamp that is saved must hold on both hosts. */
+static void share_stamps(const struct records *r)
+{
+	g_autofree char *json = inventory_to_json(r->inventory, r->directory);
+	if (g_strcmp0(json, r->inventory_text) == 0)
+		return;
+	for (const struct inventory_disk *disk = r->inventory->disks; disk; disk = disk->next)
+		for (const struct inventory_layer *layer = disk->top; layer; layer = layer->below)
+			images_share_stamp(r->images, layer->path, layer->stamp);
+	for (const struct inventory_other *other = r->inventory->others; other; other = other->next)
+		images_share_stamp(r->images, other->path, other->stamp);
+}
+
 /* libvirt does not flush its rename. After a power cut its older file would count as an edit. */
 static void flush_libvirts(void)
 {
@@ -431,6 +444,7 @@ int records_write(struct records *r, const char *xml, const char *libvirts)
 	}
 	if (!text)
 		return -ENOMEM;
+	share_stamps(r);
 	bool is_libvirts = is_same(xml, libvirts);
 	int written = write_definition(r, xml, text);
 	if (written < 0)
