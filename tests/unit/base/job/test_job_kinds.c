@@ -43,7 +43,7 @@ static void each_interrupted_job_has_its_verdicts(void **state)
 	    [VT_IMPORT_DISK_COPYING] = "... X. . XXf..X XXe e. .ee ...",
 	    [VT_REPAIR_DISKS_REPAIRING] = "eee .. . eee.fe eee e. .ee ...",
 	    [VT_SNAPSHOT_TAKING] = "... X. . XXX..X feX e. .Xe ...",
-	    [VT_MERGE_MERGING] = "... X. . XXX..X efX e. .Xe ...",
+	    [VT_MERGE_MERGING] = "... X. . XXX..X efX e. .ee ...",
 	    [VT_REVERT_STOPPING] = "eee .. . eee.ee eef e. .ee ...",
 	    [VT_REVERT_REPLACING] = "X.X XX . XXXXXX XXf eX .Xe ...",
 	    [VT_REVERT_STARTING] = "eee .. . eee.ee eef e. .ee ...",
