@@ -55,7 +55,7 @@ snapshots_are() { diff <(echo "$1") <(snap_virt snapshot-list snap --name | xarg
 snap_vm start
 check "backup: a snapshot beside the checkpoints" snap_virt snapshot-create-as snap mine
 snap_vm stop
-sed -i "s/^<!-- Saved by vmtwin on [^ ]*/<!-- Saved by vmtwin on another/" "$snapdir/snap.xml" "$snapdir"/{snapshots,checkpoints}/*.xml
+snap_ran_elsewhere
 snap_vm start; ended "backup: start on a host where it ran before" 0
 check "backup: ... it knows the snapshot" snapshots_are mine
 check "backup: ... and the checkpoints" knows "full one two"

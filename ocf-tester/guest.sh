@@ -19,6 +19,11 @@ writes_to() { [ "$(snap_image)" = "$1" ] || { echo "it writes to $(snap_image)";
 snap_writes() { lacks 'rror' snap_virt qemu-monitor-command snap --hmp 'qemu-io -d /machine/peripheral/virtio-disk0/virtio-backend "write -f 0 64k"'; }
 # As after a failover: this host's libvirt knows nothing of the VM.
 snap_forgotten() { snap_virt undefine snap --snapshots-metadata --checkpoints-metadata --nvram; }
+# As if the VM had run on another host, which has saved all its records.
+snap_ran_elsewhere() {
+	sed -i 's/^\( *"host": *\)"[^"]*"/\1"another"/' "$snapdir/.inventory.json"
+	find "$snapdir" -name '*.xml' -exec sed -i "s/^<!-- Saved by vmtwin on [^ ]*/<!-- Saved by vmtwin on another/" {} +
+}
 force_start() { /run/built/vmtwin force-start snap "$@" </dev/null; }
 force_says() { # CODE PATTERN [OPTION...]
 	local out

@@ -51,7 +51,7 @@ check "history: ... the tree" has_tree "${known[@]}"
 # Back to a host that knew them before: what was deleted meanwhile stays deleted.
 snap_vm stop
 check "history: this libvirt has an old snapshot" snap_virt snapshot-create-as snap old
-sed -i "s/^<!-- Saved by vmtwin on [^ ]*/<!-- Saved by vmtwin on another/" "$snapdir/snap.xml" "$kept"/*.xml
+snap_ran_elsewhere
 sed -i "s/<vcpu[^<]*</<vcpu>2</" "$snapdir/snap.xml"
 snap_vm start; ended "history: start after the VM was on another host" 0
 check "history: ... what the other host had is in force, though a person has edited the definition" has_tree "${known[@]}"
