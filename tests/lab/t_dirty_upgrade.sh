@@ -10,14 +10,10 @@
 # shellcheck source=SCRIPTDIR/lib/release.sh
 . "$test_home/lib/release.sh"
 
-gets() { # HOST TREE [OPTION]
-	job "$(other "$1")" standby "$1" "${@:3}" && replace_programs "$1" "$2" && job "$(other "$1")" unstandby "$1"
-}
-
 need_previous_release
 need "a disk as virt-install makes it" gets_lazy_disk
 for host in host2 host1; do
-	need "$host gets the previous release" eval 'gets "$host" "$previous" --live && becomes_green'
+	need "$host gets the previous release" eval 'gets_release "$host" "$previous" --live && becomes_green'
 done
 host=$(vm_host) reads=$(founds)
 need "old data" put 1
@@ -28,8 +24,8 @@ need "the VM is taken over" is_taken_over "$reads"
 need "... on a dirty base" image_is_dirty
 
 host=$(vm_host) reads=$(founds)
-need "the other host is upgraded" eval 'gets "$(other "$host")" "$build/tree" && becomes_green'
-need "the VM's host is upgraded" eval 'gets "$host" "$build/tree" --restart && is_taken_over "$reads"'
+need "the other host is upgraded" eval 'gets_release "$(other "$host")" "$build/tree" && becomes_green'
+need "the VM's host is upgraded" eval 'gets_release "$host" "$build/tree" --restart && is_taken_over "$reads"'
 check "the base is repaired" not image_is_dirty
 check "the merge is finished" says 0 'snapshot is deleted' job "$host" snapshot vm1 --delete
 need "the guest writes to another place" put 3

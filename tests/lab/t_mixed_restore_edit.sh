@@ -10,13 +10,12 @@
 . "$test_home/lib/snapshot.sh"
 # shellcheck source=SCRIPTDIR/lib/release.sh
 . "$test_home/lib/release.sh"
-gets() { job "$(other "$1")" standby "$1" && replace_programs "$1" "$2" && job "$(other "$1")" unstandby "$1"; } # HOST TREE
 unit_leaves() { job "$1" standby "$1" && job "$1" unstandby "$1"; } # HOST
 
 need_previous_release
 new=$(vm_host)
 old=$(other "$new")
-need "$old gets the previous release" eval 'gets "$old" "$previous" && becomes_green'
+need "$old gets the previous release" eval 'gets_release "$old" "$previous" && becomes_green'
 use_engine borg
 need "the VM is stopped" job "$new" stop vm1
 need "a backup" job "$old" backup vm1

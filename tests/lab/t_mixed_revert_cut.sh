@@ -9,15 +9,11 @@
 . "$test_home/lib/dirty.sh"
 # shellcheck source=SCRIPTDIR/lib/release.sh
 . "$test_home/lib/release.sh"
-gets() { # HOST TREE
-	job "$(other "$1")" standby "$1" && replace_programs "$1" "$2" && on "$1" sync -f /usr/libexec/vmtwin && job "$(other "$1")" unstandby "$1"
-}
-
 need_previous_release
 need "a disk as virt-install makes it" gets_lazy_disk
 new=$(vm_host)
 old=$(other "$new")
-need "$old gets the previous release" eval 'gets "$old" "$previous" && becomes_green'
+need "$old gets the previous release" eval 'gets_release "$old" "$previous" && becomes_green'
 need "the VM moves there" eval 'job "$new" move vm1 --live && becomes_green'
 need "old data" put 1
 need "a snapshot" job "$old" snapshot vm1

@@ -20,3 +20,6 @@ replace_programs() {
 		tar -c -C "$2" usr/sbin usr/libexec usr/lib/ocf | on "$1" tar -x --keep-directory-symlink --no-overwrite-dir -C / &&
 		lab service "$lab_name" "$1" start vmtwind && wait_for 30 shows "$1" '^vm1 '
 }
+gets_release() { # HOST TREE [OPTION], in a standby
+	job "$(other "$1")" standby "$1" "${@:3}" && replace_programs "$1" "$2" && on "$1" sync -f /usr/libexec/vmtwin && job "$(other "$1")" unstandby "$1"
+}
