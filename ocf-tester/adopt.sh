@@ -183,8 +183,8 @@ ln -s "$loop" "$work/lv"
 new_win block "dev='$work/lv'" '<shareable/>' raw
 says "adopt: a device for several VMs" 0 "not mirrored: $work/lv (disk vda), which both hosts must reach" adopt
 new_win block "dev='$work/lv'"
-mark=/var/lib/vmtwin/switching-7b5f0e7c-8c52-4b8e-9d5a-3f2a1c6d7e81-vda
-mkdir -p /var/lib/vmtwin && ln -s "$pool/copy" $mark
+mark=/var/lib/vmtwin/jobs/other.json
+mkdir -p "${mark%/*}" && echo '{"format":1,"kind":"protect","phase":"switching","uuid":"7b5f0e7c-8c52-4b8e-9d5a-3f2a1c6d7e81","disk":"vda"}' >$mark
 refuses "a disk that may have been switched to a copy" "finish that with vmtwin protect win"
 rm $mark
 # Through another node, as QEMU does it, so that the time of the device's own node stays.

@@ -119,7 +119,7 @@ revert or restore that has begun to replace files.
 
 *follow* [_UNIT_]
 	Shows the output of the unit's job from its beginning, on whichever host it runs, and exits with the job's exit code. If no job runs, it
-	shows the last one since the host's boot. Without _UNIT_ it shows a *standby*.
+	shows the last one since the host's boot. Without _UNIT_ it shows a *standby*, or a *backup* of all units.
 
 *protect* _VM_
 	Checks whether both hosts could run the VM, and whether the cluster would be safe. If not, it says why and changes nothing.

@@ -487,9 +487,8 @@ advice_of_move() {
 	advised commands/inspect/explain.c 'pcs resource clear %s'
 	says_no_more "ties it to" "$vmtwin" explain vm1
 	says_source commands/job/mover.c 'vmtwin log %s'
-	mount -t tmpfs none /var/log && mkdir /var/log/vmtwin && echo "the start failed" >/var/log/vmtwin/vm1.log
+	echo "the start failed" >/var/log/vmtwin/vm1.log
 	advised commands/job/mover.c 'vmtwin log %s'
-	umount /var/log
 	says_source commands/job/mover.c 'vmtwin explain %s'
 	advised commands/job/mover.c 'vmtwin explain %s'
 }
@@ -675,6 +674,7 @@ with_advice() { # FUNCTION
 		return
 	fi
 	mkdir -p $units
+	private_records
 	make_tools
 	replay_start || return
 	status_of PRIM SECOND

@@ -3,6 +3,9 @@
 # discard-fork: which branch is given up, that it is kept, and that it may be killed anywhere. Sourced by run.sh.
 
 discard() { "$vmtwin" discard-fork vm1 --unit-dir "$units" "$@"; }
+ordered() { asked | tr ' ' '\n' | grep -xE 'explain|stop|start' | xargs; }
+# A job leaves its record and its events there.
+private_records() { mount -m -t tmpfs none /var/lib/vmtwin && mount -m -t tmpfs none /var/log/vmtwin; }
 kept() { find "$fs/images/.vmtwin" -maxdepth 1 -name 'vm1.fork-*'; }
 meta_of() { byte_at "$fs/images/.vmtwin/vm1/meta/slot1" "$1"; }
 
@@ -55,21 +58,18 @@ refused_discards() {
 	printf 'rc=-2\ntext=unit vm1 is not started on this host\n' >"$replay_dir/explain"
 	refused 1 "not started on this host, and no fork is recorded" discard --yes
 	facts fork=1
-	same "nothing was stopped" "" "$(asked | tr ' ' '\n' | grep -v explain | xargs)"
+	same "nothing was stopped" "" "$(ordered | tr ' ' '\n' | grep -v explain | xargs)"
 	printf 'rc=-110\ntext=unit vm1: stop took too long\n' >"$replay_dir/stop"
 	refused 1 "cannot be stopped on this host: unit vm1: stop took too long; nothing was changed" discard --yes
 	printf 'rc=0\n' >"$replay_dir/stop"
 	hold flock -F -n "$fs/images/.vmtwin/vm1/meta" sleep infinity
 	forget_asked
 	refused 1 "a worker of this unit is still running" discard --yes
-	same "a unit that was stopped is started again" "explain stop start" "$(asked)"
+	same "a unit that was stopped is started again" "explain stop start" "$(ordered)"
 	let_go
 	mount --bind "$fs/images/.vmtwin/vm1" "$fs/images/.vmtwin/vm1"
 	refused 1 "is a mount point" discard --yes
 	umount "$fs/images/.vmtwin/vm1"
-	hold flock -F -n "$units" sleep infinity
-	refused 1 "another vmtwin command is running" discard --yes
-	let_go
 	head -c 30M /dev/zero >"$data/big" && sync -f "$data"
 	refused 1 "free some space, or add --even-so; nothing was changed" discard --yes
 	rm "$data/big"
@@ -132,14 +132,14 @@ kept_subvolume() {
 }
 
 test_discard() {
-	replay_start || return
+	private_records && replay_start || return
 	refused_discards
 	prepare_fork
 	local before owner
 	owner=$(stat -c '%u:%g %a' "$data")
 	before=$(lsattr -d "$vm_dir" 2>/dev/null)
 	expect 0 "vmtwin discard-fork vm1 --delete vm1.fork-" discard --yes
-	same "stopped and started" "explain stop start" "$(asked)"
+	same "stopped and started" "explain stop start" "$(ordered)"
 	same "so that nobody notices" "restart_ms restart" "$(grep -o 'restart[_a-z]*' "$replay_dir/log" | xargs)"
 	fork_discarded "done"
 	same "owner and mode of the store" "$owner" "$(stat -c '%u:%g %a' "$data")"
@@ -149,14 +149,21 @@ test_discard() {
 	prepare_fork
 	printf 'rc=-2\ntext=unit vm1 is not started on this host\n' >"$replay_dir/explain"
 	expect 0 "branch is given up" discard --yes --even-so
-	same "a unit that doesn't run is left to Pacemaker" "explain" "$(asked)"
+	same "a unit that doesn't run is left to Pacemaker" "explain" "$(ordered)"
 	prepare_fork
 	killed renameat2 2 "$vmtwin" discard-fork vm1 --unit-dir "$units" --yes # stopped, not exchanged
+	expect 0 'discard-fork\nvm1\n--yes' cat /var/lib/vmtwin/jobs/vm1.json
 	printf 'rc=-2\ntext=unit vm1 is not started on this host\n' >"$replay_dir/explain"
 	forget_asked
 	expect 0 "going on from an earlier run" discard --yes
-	same "what an earlier run stopped is started" "explain start" "$(asked)"
+	check "its record has gone" says_nothing ls -A /var/lib/vmtwin/jobs
+	same "what an earlier run stopped is started" "explain start" "$(ordered)"
 	fork_discarded "stopped by an earlier run"
+	prepare_fork
+	killed renameat2 2 "$vmtwin" discard-fork vm1 --unit-dir "$units" --yes
+	facts fork=0
+	expect 0 "has no fork now" discard --yes
+	same "... and only the store is left" vm1 "$(find "$fs/images/.vmtwin" /var/lib/vmtwin/jobs -mindepth 1 -maxdepth 1 -printf %f)"
 	# what counts as a branch, where the run was killed before it had its name: a history, or data
 	prepare_fork
 	killed renameat2 3 "$vmtwin" discard-fork vm1 --unit-dir "$units" --yes
@@ -185,7 +192,7 @@ test_discard() {
 }
 
 test_discard_killed() {
-	replay_start || return
+	private_records && replay_start || return
 	at_each_step prepare_fork killed_in_discard "$vmtwin" discard-fork vm1 --unit-dir "$units" --yes
 	replay_stop
 }

@@ -16,9 +16,9 @@ whole() {
 # killed STEP N COMMAND...: runs it, killed with -9 at its Nth call of STEP. 0 if it was.
 killed() {
 	# strace passes on that its child was killed, and the shell would tell
-	(strace -f -o /dev/null -e "trace=$1" -e "inject=$1:signal=KILL:when=$2" "${@:3}" >/dev/null
+	(strace -f -o "$work/killed" -e "trace=$1" -e "inject=$1:signal=KILL:when=$2" "${@:3}" >/dev/null
 		exit $?) 2>/dev/null
-	[ $? = 137 ]
+	grep -q 'killed by SIGKILL' "$work/killed"
 }
 
 # made HOST: create finishes it, unless it was finished

@@ -43,14 +43,20 @@ killed() {
 	check "$what: it fails" backup_ends 1 "view"
 	did_no_harm
 
-	strikes "the command is stopped"
+	strikes "the job is stopped"
 	kill_backup "$second" TERM
 	check "$what: it fails" backup_ends 1 "interrupted"
 
-	strikes "the command is killed"
+	strikes "the job is killed"
 	kill_backup "$second" KILL
 	check "$what: the engine ends too" wait_for 30 no_engine
 	did_no_harm
+
+	strikes "the terminal is closed"
+	kill_command "$second" HUP
+	check "$what: the other host follows the job to its end" says 0 "saved as" on "$(other "$second")" timeout 400 vmtwin follow vm1
+	count=$((count + 1))
+	check "$what: ... which is an event" says 0 'vmtwin backup vm1. is done' on "$second" vmtwin log
 
 	strikes "the worker is killed"
 	on "$second" kill -9 "$(worker_pid "$second")"

@@ -75,11 +75,12 @@ decide_fork() {
 	check "both are still in step" in_step
 }
 
-# killed_discard SYSCALL N: discard-fork on host2 is killed at its Nth call of it.
+# killed_discard SYSCALL N: discard-fork on host2 is killed at its Nth call of it. Of the flushes only those of the stores' folder count.
 killed_discard() {
-	on host2 strace -f -o /dev/null -e "trace=$1" -e "inject=$1:signal=KILL:when=$2" \
-		vmtwin discard-fork vm2 --yes --even-so >/dev/null 2>&1
-	[ $? = 137 ]
+	local only=()
+	[ "$1" != fsync ] || only=(-P /srv/.vmtwin)
+	says 1 "the job was killed" on host2 strace -f -o /dev/null "${only[@]}" -e "trace=$1" -e "inject=$1:signal=KILL:when=$2" \
+		vmtwin discard-fork vm2 --yes --even-so
 }
 branches2() { quiet_on host2 bash -c 'cat /srv/.vmtwin/*/data/branch | sort | xargs'; }
 
@@ -91,7 +92,7 @@ late_monitor() {
 # The command dies with the unit stopped, the stores exchanged, the branch not named; a monitor of that time sees nothing.
 crash_points() {
 	local at name monitor trace
-	for at in "renameat2 2" "fsync 14" "renameat2 3"; do
+	for at in "renameat2 2" "fsync 2" "renameat2 3"; do
 		trace=/run/monitor-${at/ /-}
 		late_monitor "$trace" >/dev/null 2>&1 &
 		monitor=$!
@@ -113,9 +114,12 @@ crash_points() {
 	done
 }
 
+names_discard() { [[ $(quiet_on host1 vmtwin status vm2) = *'half done'*'vmtwin on host2 discard-fork vm2 --yes'* ]]; }
+
 # Nobody repeats the command: vmtwind starts what it stopped, on whichever store is in place.
 left_alone() {
 	check "discard-fork is killed with the unit stopped" killed_discard renameat2 2 || return
+	check "the other host names the job" wait_for 30 names_discard
 	check "vmtwind starts it after its time" wait_for 90 in_step
 	check "repeated, the command completes" says 0 'is given up' on host2 vmtwin discard-fork vm2 --yes --even-so
 	check "both get in step" wait_for 40 in_step

@@ -11,11 +11,14 @@
 steps=()
 for fault in ${VT_FAULTS:-kill cut}; do
 	for phase in $(all_phases); do
+		name=${phase%:*} place=vm
 		case $phase in
-		restore:refetching) ;; # It follows only a half-done job: see restore_cut.
-		repair-disks:*) ;;     # It needs an image that a start has left dirty: see dirty_stays.
-		*) [[ -n ${VT_JOBS:-} && " $VT_JOBS " != *" ${phase%:*} "* ]] || steps+=("${phase%:*}:vm:$fault:${phase#*:}") ;;
+		restore:refetching) continue ;; # It follows only a half-done job: see restore_cut.
+		repair-disks:*) continue ;;     # It needs an image that a start has left dirty: see dirty_stays.
+		move:*) name=move-by-restart ;;
+		discard-fork:*) place=other ;;
 		esac
+		[[ -n ${VT_JOBS:-} && " $VT_JOBS " != *" $name "* ]] || steps+=("$name:$place:$fault:${phase#*:}")
 	done
 done
 [ "$VT_SOAK" = yes ] || steps=("${steps[RANDOM % ${#steps[@]}]}" "${steps[RANDOM % ${#steps[@]}]}" "${steps[RANDOM % ${#steps[@]}]}")

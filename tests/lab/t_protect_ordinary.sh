@@ -59,7 +59,7 @@ need "... has data, an internal snapshot, and an external one" on host1 bash -ec
 check "a shared disk that the other host lacks" says 1 "on host2: .*/srv/lun" protect Win10
 need "the other host gets it" on host2 mknod /srv/lun b 7 "$((0x$(stat -c %T "${loops[-1]}")))"
 need "srv has a snapshot with memory" on host1 bash -c 'virsh -q start srv && virsh -q snapshot-create-as srv awake && virsh -q destroy srv'
-need "a switch to a copy that never happened" on host1 bash -c 'touch /srv/copy && ln -s /srv/copy "/var/lib/vmtwin/switching-$(virsh -q domuuid srv)-vda"'
+need "a switch to a copy that never happened, as 0.5.0 marks it" on host1 bash -c 'touch /srv/copy && ln -s /srv/copy "/var/lib/vmtwin/switching-$(virsh -q domuuid srv)-vda"'
 check "... is not taken for granted" says 1 "either may have its latest writes" protect srv
 need "... and the VM runs" on host1 virsh -q start srv
 check "... on the original" says 1 "the copy lacks its latest writes" protect srv
@@ -92,9 +92,10 @@ need "the guest is restarted, so the copy is worthless" eval 'on host1 virsh -q 
 check "the next run removes it" says 0 "partial copy .* was removed" interrupted_at "copying disk vda" DC01
 check "the third one switches to the copy" says 0 "disk vda is $images/dc01-vda.qcow2 now" interrupted_at "copying disk vdc" DC01
 # libvirt changes only some definitions at a switch.
-need "the switch of vdc, as if protect was killed right after it" on host1 bash -c 'cd /var/lib/vmtwin; mark=$(echo copying-*)
-	mv "$mark" "switching-${mark#*-}" && virsh dumpxml --inactive DC01 >/root/old.xml || exit
+need "the switch of vdc, as if protect was killed right after it" on host1 bash -c '
+	sed -i "s/\"copying\"/\"switching\"/" /var/lib/vmtwin/jobs/dc01.json && virsh dumpxml --inactive DC01 >/root/old.xml || exit
 	for _ in {1..600}; do virsh -q blockjob DC01 vdc --pivot && exec virsh -q define /root/old.xml; sleep 0.1; done; exit 1'
+check "... under another name it is not protected" says 1 "finish it with .vmtwin protect .*DC01" on host1 vmtwin protect DC01 --unit other
 check "... the definition names the outdated volume" says 0 "volume='far'" on host1 virsh dumpxml --inactive DC01
 need "... and the copy gets newer data" on host1 virsh qemu-monitor-command DC01 --hmp \
 	'qemu-io -d /machine/peripheral/virtio-disk2/virtio-backend "write -P 5 0 64k"'
@@ -109,7 +110,7 @@ check "a run that fails names the copies that stay" says 1 "stay in $images/.vmt
 	on host1 bash -c 'exec 7<"$1/clone.qcow2"; vmtwin protect DC01 7<&-; exit' - "$images"
 need "the same command finishes" says 0 "is protected" protect DC01
 need "DC01 runs again" eval 'dc_starts 3 && dc_writes'
-check "no mark and no copy is left over" denies on host1 bash -c 'ls /var/lib/vmtwin "$1" "$1"/.vmtwin/* | grep -E "^(copying|switching|adopting|dc01-vd)"' - "$images"
+check "no mark and no copy is left over" denies on host1 bash -c 'ls /var/lib/vmtwin{,/jobs} "$1" "$1"/.vmtwin/* | grep -E "^(switching|dc01.json|adopting|dc01-vd)"' - "$images"
 check "the bases are unchanged" are_equal "$before" "$(originals)"
 check "... and so is the device" test "$device" = "$(sha256sum <"${loops[-1]}")"
 

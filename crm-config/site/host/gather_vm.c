@@ -132,8 +132,7 @@ static struct vt_job find_job(const struct vt_unitconf *u, const char *files)
 	if (!job_record_find(&record, u->name, files))
 		return record.job;
 	struct vt_job job = record.job;
-	job.runs = claim_is_by(vt_jobs[job.kind].command, u->name) ||
-		   !job_record_find(&record, u->name, files);
+	job.runs = claim_is_of_job(&job, u->name) || !job_record_find(&record, u->name, files);
 	return job;
 }
 

@@ -15,13 +15,13 @@
 #define INTERRUPTED ".interrupted" /* a run file: when to try which job next */
 #define FIRST_TRY_S 60		   /* a person at the terminal goes first */
 #define NEXT_TRY_S 600
+#define NEXT_UNTYING_S 10
 
 /* Nothing but its claim tells that a job on the other host has been killed. */
 static bool is_host_record_claimed(const char *unit)
 {
 	struct job_record record;
-	return job_record_find(&record, unit, NULL) &&
-	       claim_is_by(vt_jobs[record.job.kind].command, unit);
+	return job_record_find(&record, unit, NULL) && claim_is_of_job(&record.job, unit);
 }
 
 uint64_t ready_sign_job(uint64_t sum, const char *unit)
@@ -39,11 +39,22 @@ static void save_next_try(const char *unit, const struct vt_job *job, long due_s
 	vt_run_file_save(&kv, unit, INTERRUPTED);
 }
 
+static void finish(const char *unit, const struct vt_job *job, long next_try_s)
+{
+	save_next_try(unit, job, next_try_s);
+	vt_spawn(ARGV(VMTWIN, "finish", unit), 0, VT_SPAWN_DETACHED | VT_SPAWN_SILENT);
+}
+
+static long seconds(void)
+{
+	return (long)(vt_boottime_ns() / VT_NS_PER_S);
+}
+
 /* A job that has failed without a person must not be repeated every minute. */
 static void finish_when_due(const char *unit, const struct vt_job *job)
 {
 	struct vt_kv kv;
-	long now_s = (long)(vt_boottime_ns() / VT_NS_PER_S);
+	long now_s = seconds();
 	vt_run_file_load(&kv, unit, INTERRUPTED);
 	long due_s = vt_kv_long(&kv, "due_s", 0);
 	if (vt_kv_long(&kv, "began", -1) != job->began) {
@@ -51,19 +62,30 @@ static void finish_when_due(const char *unit, const struct vt_job *job)
 			vt_job_log(job, unit, "is half done");
 		save_next_try(unit, job, MAX(due_s, now_s + FIRST_TRY_S));
 	} else if (now_s >= due_s && vt_job_finishes_itself(job)) {
-		save_next_try(unit, job, now_s + NEXT_TRY_S);
-		vt_spawn(ARGV(VMTWIN, "finish", unit), 0, VT_SPAWN_DETACHED | VT_SPAWN_SILENT);
+		finish(unit, job, now_s + NEXT_TRY_S);
 	}
+}
+
+/* Either host does this, because the VM may have no host until its constraints are gone. */
+static void untie_when_due(const char *unit, const struct vt_job *job)
+{
+	struct vt_kv kv;
+	vt_run_file_load(&kv, unit, INTERRUPTED);
+	if (vt_kv_long(&kv, "began", -1) != job->began || seconds() >= vt_kv_long(&kv, "due_s", 0))
+		finish(unit, job, seconds() + NEXT_UNTYING_S);
 }
 
 void ready_tend_job(const struct vt_unitconf *unit, struct vt_job *job)
 {
 	const struct vt_job here = vt_job_last_run(unit->name).job;
-	if (here.runs && (job->phase == VT_PHASE_NONE || job->kind != here.kind) &&
+	if (here.runs && !vt_job_has(here.kind, VT_JOB_APART) &&
+	    (job->phase == VT_PHASE_NONE || job->kind != here.kind) &&
 	    !vt_phase_has(job->phase, VT_PHASE_BLOCKS_START))
 		*job = here;
 	else if (job->phase == VT_PHASE_NONE)
 		vt_run_file_save(&(struct vt_kv){.len = 0}, unit->name, INTERRUPTED);
+	else if (!job->runs && vt_phase_has(job->phase, VT_PHASE_TIES_VM))
+		untie_when_due(unit->name, job);
 	else if (!job->runs && ready_is_writable_here(unit))
 		finish_when_due(unit->name, job);
 }

@@ -23,7 +23,7 @@ const struct vt_job_row vt_jobs[VT_JOB_KINDS] = {
 	VT_CLAIMS_UNIT, VT_AT_PRIMARY_IF_ANY, VT_NEEDS_VM | VT_NEEDS_RESTART,
 	VT_JOB_JOINS | VT_JOB_MUST_RUN},
     [VT_JOB_MOVE] = {"move", "move", NULL, "move",
-	VT_CLAIMS_UNIT, VT_AT_TERMINAL},
+	VT_CLAIMS_UNIT, VT_AT_TERMINAL, 0, VT_JOB_OF_HOSTS | VT_JOB_MUST_RUN},
     [VT_JOB_MOVE_BY_RESTART] = {"move-by-restart", "move", "--restart", "move",
 	VT_CLAIMS_UNIT, VT_AT_TERMINAL},
     [VT_JOB_SET] = {"set", "set", NULL, "change of settings",
@@ -59,12 +59,18 @@ const struct vt_job_row vt_jobs[VT_JOB_KINDS] = {
     [VT_JOB_DELETE] = {"delete", "delete", NULL, "deletion",
 	VT_CLAIMS_UNIT, VT_AT_TERMINAL, REMOVES_UNIT,
 	OF_SETTINGS | VT_JOB_JOINS | VT_JOB_OF_HOSTS | VT_JOB_MUST_RUN},
+    [VT_JOB_BACKUP] = {"backup", "backup", NULL, "backup",
+	VT_CLAIMS_NOTHING, VT_AT_TERMINAL, 0, VT_JOB_APART},
+    [VT_JOB_DISCARD_FORK] = {"discard-fork", "discard-fork", NULL, "discarding of a branch",
+	VT_CLAIMS_UNIT, VT_AT_TERMINAL, 0, VT_JOB_APART | VT_JOB_OF_HOSTS | VT_JOB_MUST_RUN},
     [VT_JOB_STANDBY] = {"standby", "standby", NULL, "standby",
 	VT_CLAIMS_SITE, VT_AT_TERMINAL},
     [VT_JOB_UNSTANDBY] = {"unstandby", "unstandby", NULL, "return to service",
 	VT_CLAIMS_HOSTS, VT_AT_TERMINAL, 0, VT_JOB_BRIEF},
     [VT_JOB_UPDATE] = {"update", "update", NULL, "update",
 	VT_CLAIMS_SITE, VT_AT_TERMINAL, 0, VT_JOB_BRIEF},
+    [VT_JOB_SHUTDOWN] = {"shutdown", "shutdown", NULL, "shutdown of the site",
+	VT_CLAIMS_NOTHING, VT_AT_TERMINAL, 0, VT_JOB_BRIEF | VT_JOB_APART},
 };
 /* clang-format on */
 
@@ -72,6 +78,7 @@ const struct vt_job_row vt_jobs[VT_JOB_KINDS] = {
 
 #define JOB(kind) (1u << VT_JOB_##kind)
 #define ALL (~0u)
+#define ALL_BUT_STOP (ALL & ~JOB(STOP))
 /* These say whether the VM is to run. */
 #define SWITCHES (JOB(START) | JOB(STOP) | JOB(RESTART) | JOB(REPAIR_DISKS))
 #define DISKS (JOB(ADD_DISK) | JOB(GROW_DISK) | JOB(IMPORT_DISK) | JOB(UNDO_REPAIR))
@@ -94,6 +101,7 @@ const struct vt_phase_row vt_phases[VT_JOB_PHASES] = {
     [VT_PHASE_NONE] = {.name = ""},
     [VT_RESTART_STOPPING] = {VT_JOB_RESTART, "stopping", STARTING, SWITCHES | ANY_CHANGE},
     [VT_RESTART_STARTING] = {VT_JOB_RESTART, "starting", STARTING, SWITCHES | ANY_CHANGE},
+    [VT_MOVE_PULLING] = {VT_JOB_MOVE, "pulling", VT_PHASE_CANCELS | VT_PHASE_TIES_VM, ALL_BUT_STOP},
     [VT_ADD_DISK_ADDING] = {VT_JOB_ADD_DISK, "adding", WEAK,
 	GIVE_UP | JOB(REVERT) | JOB(UNPROTECT), DISKS | SNAPSHOTS},
     [VT_IMPORT_DISK_COPYING] = {VT_JOB_IMPORT_DISK, "copying", WEAK,
@@ -120,8 +128,12 @@ const struct vt_phase_row vt_phases[VT_JOB_PHASES] = {
 	VT_PHASE_BLOCKS_START | VT_PHASE_BY_ITSELF, JOB(DELETE), WITH_FILES},
     [VT_RESTORE_STARTING] = {VT_JOB_RESTORE, "starting", STARTING | VT_PHASE_HAS_FETCHED,
 	SWITCHES | ANY_CHANGE},
-    [VT_RESTORE_NEW_PROTECTING] = {VT_JOB_RESTORE_NEW, "protecting", 0, ALL & ~JOB(STOP)},
-    [VT_PROTECT_ADOPTING] = {VT_JOB_PROTECT, "adopting", 0, ALL & ~JOB(STOP), 0, VT_JOB_UNPROTECT},
+    [VT_RESTORE_NEW_PROTECTING] = {VT_JOB_RESTORE_NEW, "protecting", 0, ALL_BUT_STOP},
+    [VT_PROTECT_COPYING] = {VT_JOB_PROTECT, "copying", VT_PHASE_CANCELS | VT_PHASE_COPIES_DISK,
+	JOB(RESTORE_NEW) | JOB(DELETE), ALL},
+    [VT_PROTECT_SWITCHING] = {VT_JOB_PROTECT, "switching", VT_PHASE_CANCELS | VT_PHASE_COPIES_DISK,
+	JOB(RESTORE_NEW) | JOB(DELETE), ALL},
+    [VT_PROTECT_ADOPTING] = {VT_JOB_PROTECT, "adopting", 0, ALL_BUT_STOP, 0, VT_JOB_UNPROTECT},
     [VT_UNPROTECT_LEAVING] = {VT_JOB_UNPROTECT, "leaving", VT_PHASE_CANCELS,
 	JOB(PROTECT) | JOB(DELETE), ALL, VT_JOB_PROTECT},
     [VT_UNPROTECT_RELEASING] = {VT_JOB_UNPROTECT, "releasing", VT_PHASE_BLOCKS_START,
@@ -129,6 +141,8 @@ const struct vt_phase_row vt_phases[VT_JOB_PHASES] = {
     [VT_DELETE_LEAVING] = {VT_JOB_DELETE, "leaving", VT_PHASE_CANCELS,
 	JOB(PROTECT), ALL, VT_JOB_PROTECT},
     [VT_DELETE_DELETING] = {VT_JOB_DELETE, "deleting", VT_PHASE_BLOCKS_START, 0, ALL},
+    [VT_DISCARD_FORK_EXCHANGING] = {VT_JOB_DISCARD_FORK, "exchanging", VT_PHASE_ENDS_AT_FAILURE,
+	ALL_BUT_STOP},
 };
 /* clang-format on */
 
@@ -170,10 +184,10 @@ enum vt_gate_verdict vt_gate_decide(enum vt_job_kind kind, enum vt_job_phase pha
 		return VT_GATE_BUSY;
 	if (phase == VT_PHASE_NONE)
 		return VT_GATE_FREE;
-	if (scope == VT_CLAIMS_HOSTS || scope == VT_CLAIMS_SITE)
-		return VT_GATE_BESIDE;
 	if (kind == record->kind)
 		return VT_GATE_RESUMES;
+	if (scope == VT_CLAIMS_HOSTS || scope == VT_CLAIMS_SITE || vt_job_has(kind, VT_JOB_APART))
+		return VT_GATE_BESIDE;
 	if (!runs && (record->ended_by & job))
 		return VT_GATE_REPLACES;
 	if (kind != VT_JOB_STOP && (record->bars & job))

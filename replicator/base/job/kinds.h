@@ -30,9 +30,12 @@ enum vt_job_kind {
 	VT_JOB_PROTECT,
 	VT_JOB_UNPROTECT,
 	VT_JOB_DELETE,
+	VT_JOB_BACKUP,
+	VT_JOB_DISCARD_FORK,
 	VT_JOB_STANDBY,
 	VT_JOB_UNSTANDBY,
 	VT_JOB_UPDATE,
+	VT_JOB_SHUTDOWN,
 	VT_JOB_KINDS
 };
 
@@ -71,9 +74,11 @@ enum vt_job_trait {
 	VT_JOB_SETTINGS = 1 << 1, /* it waits for all jobs that change unit files on its host */
 	VT_JOB_JOINS = 1 << 2,	  /* typed again while it runs, it follows that run */
 	VT_JOB_BRIEF = 1 << 3,	  /* it is one order to the cluster, and so is not detached */
-	/* It makes or removes the unit's directory, so each host keeps its record outside. */
+	/* It makes, removes or moves the unit's directory, so each host keeps its record outside.
+	 */
 	VT_JOB_OF_HOSTS = 1 << 4,
 	VT_JOB_MUST_RUN = 1 << 5, /* it goes on if its record cannot be written */
+	VT_JOB_APART = 1 << 6,	  /* it neither minds nor ends the record of another job */
 };
 
 struct vt_job_row {
@@ -93,6 +98,7 @@ enum vt_job_phase {
 	VT_PHASE_NONE,
 	VT_RESTART_STOPPING,
 	VT_RESTART_STARTING,
+	VT_MOVE_PULLING,
 	VT_ADD_DISK_ADDING,
 	VT_IMPORT_DISK_COPYING,
 	VT_REPAIR_DISKS_REPAIRING,
@@ -107,11 +113,14 @@ enum vt_job_phase {
 	VT_RESTORE_REPLACING,
 	VT_RESTORE_STARTING,
 	VT_RESTORE_NEW_PROTECTING,
+	VT_PROTECT_COPYING,
+	VT_PROTECT_SWITCHING, /* the original of the copied disk may be outdated */
 	VT_PROTECT_ADOPTING,
 	VT_UNPROTECT_LEAVING,
 	VT_UNPROTECT_RELEASING,
 	VT_DELETE_LEAVING,
 	VT_DELETE_DELETING,
+	VT_DISCARD_FORK_EXCHANGING,
 	VT_JOB_PHASES
 };
 
@@ -122,6 +131,9 @@ enum vt_phase_trait {
 	VT_PHASE_ENDS_AT_START = 1 << 3,   /* the record goes when the VM starts */
 	VT_PHASE_ENDS_AT_FAILURE = 1 << 4, /* a run that fails leaves nothing to finish */
 	VT_PHASE_HAS_FETCHED = 1 << 5,	   /* the files of a backup go with the record */
+	/* Constraints tie the VM to a host. They go with the record, which vmtwin ends at once. */
+	VT_PHASE_TIES_VM = 1 << 6,
+	VT_PHASE_COPIES_DISK = 1 << 7, /* only the record tells which image the VM has written to */
 };
 
 struct vt_phase_row {

@@ -10,6 +10,7 @@
 #ifndef VMTWIN_CLUSTER_ERRAND_CLAIM_H
 #define VMTWIN_CLUSTER_ERRAND_CLAIM_H
 
+#include "base/job/report.h"
 #include "cluster/errand/group.h"
 
 #define CLAIM_NAME_MAX 128 /* corosync's limit */
@@ -44,8 +45,8 @@ enum claim_kind { CLAIM_OF_COMMAND, CLAIM_OF_STEP, CLAIM_OF_BACKUP };
  * its holder to `holder` if there is one, 0 if there is none, or a negative errno.
  */
 int claim_find(enum claim_kind kind, const char *unit, char holder[CLAIM_NAME_MAX]);
-/* Returns true if the command of that name holds a claim that covers the unit. */
-bool claim_is_by(const char *command, const char *unit);
+/* Returns true if a job of that kind, or the step that has its phase, holds a claim on the unit. */
+bool claim_is_of_job(const struct vt_job *job, const char *unit);
 
 /*
  * Writes the name of a claim's CPG group to out. number distinguishes claims that are otherwise

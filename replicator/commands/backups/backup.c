@@ -13,6 +13,7 @@
 #include "base/report/task.h"
 #include "base/text/advice.h"
 #include "base/unit_paths.h"
+#include "commands/job/gate.h"
 
 static void record(struct backup *b, enum vt_outcome_kind kind, time_t when, const char *why)
 {
@@ -143,6 +144,12 @@ static enum exit_code save_here(struct backup *b, const struct vt_unitconf *unit
 	return EX_DONE;
 }
 
+/* Returns false if this process has nothing more to do; *code is then the command's result. */
+static bool enter(struct backup *b, enum exit_code *code)
+{
+	return !job_detach(&b->job, code) && gate_pass(&b->job, code);
+}
+
 static enum exit_code back_up(struct backup *b, const char *name, bool named)
 {
 	struct vt_unitconf conf;
@@ -171,16 +178,21 @@ static enum exit_code back_up(struct backup *b, const char *name, bool named)
 						   "a takeover",
 					   .command = VT_SHELL("vmtwin", "status", name)));
 	if (strcmp(host, b->job.self) != 0) {
+		if (named)
+			return job_relay_job(&b->job, host, ARGV("backup", name));
 		job_set_interrupt_message(
 		    "the backup goes on on the other host; `vmtwin status` shows it");
 		if (b->if_due)
 			return EX_DONE;
 		return job_relay(&b->job, host, ARGV("backup", name));
 	}
+	enum exit_code code;
+	if (named && !enter(b, &code))
+		return code;
 	if (backup_take_turn(b, name, &fail) < 0)
 		return failed(b, fail.text);
 	b->task = vt_task_begin(name, VT_TASK_BACKUP);
-	enum exit_code code = save_here(b, &conf);
+	code = save_here(b, &conf);
 	if (b->task >= 0)
 		close(b->task);
 	backup_end_turn(b);
@@ -250,7 +262,10 @@ enum exit_code backup_command(const struct vt_call *call)
 {
 	static struct backup b; /* its lists last until the command ends */
 	struct vt_fail fail = {0};
-	b.job = (struct job){.cmd = call->cmd, .subject = call->unit ? call->unit : "all units"};
+	if (gate_open(&b.job, call, VT_JOB_BACKUP) != EX_DONE)
+		return EX_BAD_USAGE;
+	if (!call->unit)
+		b.job.subject = "all units";
 	b.if_due = vt_given(call, "due");
 	bool list = vt_given(call, "list"), init = vt_given(call, "init");
 	bool check = vt_given(call, "check"), deletes = vt_given(call, "delete-damaged");
@@ -276,15 +291,18 @@ enum exit_code backup_command(const struct vt_call *call)
 		return backup_print_list(&b.repository, call->unit, vt_given(call, "json"));
 	}
 	enum exit_code code = job_begin(&b.job);
-	if (code != EX_DONE)
-		return job_end(&b.job, code);
+	/* One unit's job begins on the host that saves it. A repair may ask, and the timer is
+	 * silent. */
+	bool enters_here = !call->unit && !repairs && !b.if_due;
+	if (code != EX_DONE || (enters_here && !enter(&b, &code)))
+		return gate_close(&b.job, code);
 	if (repairs)
 		code = backup_check_and_repair(&b, &consent);
 	else if (check || deletes)
 		code = backup_check(&b, deletes);
 	else
 		code = back_up_units(&b, call->unit);
-	return job_end(&b.job, code);
+	return gate_close(&b.job, code);
 }
 
 const char backup_help[] =

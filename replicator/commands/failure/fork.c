@@ -2,18 +2,17 @@
 /* vmtwin discard-fork: this host's branch of a fork is given up, and kept under another name. */
 #include "commands/failure/fork.h"
 
-#include <assert.h>
 #include <errno.h>
-#include <fcntl.h>
 #include <stdio.h>
 #include <string.h>
-#include <sys/file.h>
 #include <sys/stat.h>
 #include <sys/statvfs.h>
 #include <unistd.h>
 
 #include "base/paths.h"
 #include "commands/job/ask.h"
+#include "commands/job/gate.h"
+#include "commands/job/phase.h"
 #include "monitoring/status/hosts.h"
 
 #define ANSWER_MS 10000
@@ -31,21 +30,6 @@ static const char *last_part(const char *path)
 {
 	const char *slash = strrchr(path, '/');
 	return slash ? slash + 1 : path;
-}
-
-/* Locks out a second run, and `vmtwin create`. Returns the descriptor, or a negative errno. */
-static int lock_units(const struct fork_job *j, struct vt_fail *fail)
-{
-	assert(j->unit_dir);
-	int fd = open(j->unit_dir, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-	if (fd >= 0 && flock(fd, LOCK_EX | LOCK_NB) == 0)
-		return fd;
-	int rc = errno;
-	if (fd >= 0)
-		close(fd);
-	return vt_fail(fail, -rc, "%s: %s; nothing was changed", j->unit_dir,
-		       rc == EWOULDBLOCK ? "another vmtwin command is running; try again"
-					 : strerror(rc));
 }
 
 /* Checks that there is a fork, and that this host may give up its branch now. */
@@ -203,45 +187,80 @@ static int go_on(struct fork_job *j, struct vt_fail *fail)
 	return fork_name_branch(j, fail);
 }
 
-static enum exit_code do_discard(struct fork_job *j, bool yes, struct vt_fail *fail)
+/* Returns what an earlier run has left, or a negative errno: -EPERM if no fork is known. */
+static int check_all(struct fork_job *j, bool prints_plan, struct vt_fail *fail)
 {
 	struct vt_kv facts;
 	vt_kv_init(&facts);
 	int left = fork_inspect_store(j, fail);
-	int rc = left;
-	if (left >= 0)
-		rc = check_fork(j, (enum fork_leftover)left, &facts, fail);
-	if (rc == 0 && left != FORK_BRANCH)
-		rc = check_space(j, fail);
-	if (rc < 0)
-		return vt_error(ask_exit_code(rc == -ENOENT ? -EIO : rc), "%s: %s", j->conf.name,
-				fail->text);
-	j->resumed = left == FORK_SCRATCH && !j->started; /* killed after it had stopped the unit */
-	if (left != FORK_BRANCH) {
+	if (left < 0 || check_fork(j, (enum fork_leftover)left, &facts, fail) < 0 ||
+	    (left != FORK_BRANCH && check_space(j, fail) < 0))
+		return fail->code;
+	if (prints_plan && left != FORK_BRANCH)
 		print_plan(j, &facts);
-		enum exit_code code = ask_confirmation(j->conf.name, yes);
-		if (code != EX_DONE)
-			return code;
-	}
+	return left;
+}
+
+static enum exit_code refuse(const struct fork_job *j, const struct vt_fail *fail)
+{
+	return vt_error(ask_exit_code(fail->code == -ENOENT ? -EIO : fail->code), "%s: %s",
+			j->conf.name, fail->text);
+}
+
+static enum exit_code ask(struct fork_job *j)
+{
+	struct vt_fail fail = {0};
+	int left = check_all(j, true, &fail);
+	if (left < 0)
+		return refuse(j, &fail);
 	if (left == FORK_BRANCH)
-		rc = go_on(j, fail);
+		return EX_DONE; /* the earlier run was confirmed */
+	return ask_confirmation(j->conf.name, false);
+}
+
+/* The mirror may have changed while a person was asked, so all is checked again. */
+static enum exit_code take_steps(struct job *job, struct fork_job *j, bool yes)
+{
+	struct vt_fail fail = {0};
+	struct status_names hosts = {.own = ""};
+	int left = check_all(j, yes, &fail);
+	if (left == -EPERM && j->started && job_resumed_phase(job)) {
+		fork_unprepare(j);
+		job_print(job,
+			  "has no fork now, so nothing is left to do of the interrupted command");
+		return EX_DONE;
+	}
+	if (left < 0)
+		return refuse(j, &fail);
+	j->resumed = left == FORK_SCRATCH && !j->started; /* killed after it had stopped the unit */
+	/* Typed on the other host, the same words would discard the other branch. */
+	status_find_names(job->unit, job->self, &hosts);
+	job_record_set_words(&job->record,
+			     ARGV("on", hosts.own, "discard-fork", job->unit, "--yes"));
+	job_phase(job, VT_DISCARD_FORK_EXCHANGING);
+	int rc;
+	if (left == FORK_BRANCH)
+		rc = go_on(j, &fail);
 	else
-		rc = carry_out(j, fail);
+		rc = carry_out(j, &fail);
 	if (rc < 0)
-		return vt_error(EX_FAILED, "%s: %s", j->conf.name, fail->text);
+		return vt_error(EX_FAILED, "%s: %s", j->conf.name, fail.text);
 	print_result(j);
 	return j->failed ? EX_FAILED : EX_DONE;
 }
 
-static enum exit_code discard(struct fork_job *j, bool yes)
+/* Pacemaker is not asked, because it need not run. So only this host keeps the record. */
+static enum exit_code discard(const struct vt_call *call, struct fork_job *j, bool yes)
 {
-	struct vt_fail fail = {0};
-	int lock = lock_units(j, &fail);
-	if (lock < 0)
-		return vt_error(EX_FAILED, "%s: %s", j->conf.name, fail.text);
-	enum exit_code code = do_discard(j, yes, &fail);
-	close(lock);
-	return code;
+	struct job job;
+	enum exit_code code = gate_open(&job, call, VT_JOB_DISCARD_FORK);
+	if (code == EX_DONE)
+		code = job_begin_without_cluster(&job);
+	if (code == EX_DONE && !yes)
+		code = ask(j);
+	if (code == EX_DONE && !job_detach(&job, &code) && gate_pass(&job, &code))
+		code = take_steps(&job, j, yes);
+	return gate_close(&job, code);
 }
 
 static enum exit_code delete_branch(const struct fork_job *j, const char *name, bool yes)
@@ -337,7 +356,7 @@ enum exit_code discard_fork_command(const struct vt_call *call)
 		return export_file(&j, &a);
 	if (a.remove)
 		return delete_branch(&j, a.remove, a.yes);
-	return discard(&j, a.yes);
+	return discard(call, &j, a.yes);
 }
 
 const char discard_fork_help[] =

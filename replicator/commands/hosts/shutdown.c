@@ -26,7 +26,7 @@
 #include "base/report/unit_log.h"
 #include "protocol/ipc/ask_daemon.h"
 #include "backup/drill/end.h"
-#include "commands/job/job.h"
+#include "commands/job/gate.h"
 #include "commands/job/may_stop.h"
 #include "commands/hosts/power_off.h"
 #include "cluster/pacemaker/change.h"
@@ -420,6 +420,9 @@ static enum exit_code shut_down(struct site *s, bool dry_run)
 		return EX_DONE;
 	}
 	start_own_part(s);
+	/* This comes last, because it writes to a disk, which may hang. */
+	if (!gate_pass(job, &code))
+		return code;
 	job_set_interrupt_message("the shutdown goes on");
 	return do_part(s);
 }
@@ -443,13 +446,15 @@ enum exit_code shutdown_command(const struct vt_call *call)
 	s.end_ns = vt_boottime_in_ms(ms);
 	s.stay_off = vt_given(call, "stay-off");
 	s.may_refuse = isatty(STDIN_FILENO) && !vt_given(call, "force");
-	s.job = (struct job){.cmd = call->cmd, .subject = "this host"};
+	if (gate_open(&s.job, call, VT_JOB_SHUTDOWN) != EX_DONE)
+		return EX_BAD_USAGE;
+	s.job.subject = "this host";
 	enum exit_code code = job_begin_without_cluster(&s.job);
 	if (s.job.self[0])
 		s.job.subject = s.job.self;
 	if (code == EX_DONE)
 		code = shut_down(&s, dry_run);
-	return job_end(&s.job, code);
+	return gate_close(&s.job, code);
 }
 
 const char shutdown_help[] =

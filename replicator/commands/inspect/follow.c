@@ -16,6 +16,6 @@ enum exit_code follow_command(const struct vt_call *call)
 const char follow_help[] =
     "Usage: vmtwin follow [UNIT]\n\n"
     "Shows the output of the unit's job from its beginning, on whichever host it runs, and waits\n"
-    "for its end. If no job runs, it shows the last one. Without UNIT it shows a standby. Ctrl-C\n"
-    "ends only this command.\n\n"
+    "for its end. If no job runs, it shows the last one. Without UNIT it shows a standby, or a\n"
+    "backup or check of all units. Ctrl-C ends only this command.\n\n"
     "Exit codes: that of the job, or 0 if there is none; 1 it was killed, 64 wrong usage.\n";

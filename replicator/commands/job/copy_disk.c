@@ -213,7 +213,7 @@ enum exit_code copy_disk_live(struct job *job, const struct copy_disk *copy)
 		return job_fail(job, "%s", why.text);
 	job_print(job, "copying disk %s to %s, while the VM runs", copy->target, copy->to);
 	if (copy_disk_await(job, copy, &why) < 0 ||
-	    (copy->before_switch && copy->before_switch(copy, &why) < 0))
+	    (copy->before_switch && copy->before_switch(job, copy, &why) < 0))
 		return give_up(job, copy, false, &why);
 	if (virDomainBlockJobAbort(copy->dom, copy->target, VIR_DOMAIN_BLOCK_JOB_ABORT_PIVOT) < 0) {
 		libvirt_fails(&why, "switch to the copy");

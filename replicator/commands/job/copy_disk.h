@@ -23,7 +23,7 @@ struct copy_disk {
 	 * For live copies only; may be NULL. It is called when the copy is complete, before the VM
 	 * switches to it. A negative result, with `why` set, aborts the copy.
 	 */
-	int (*before_switch)(const struct copy_disk *copy, struct vt_fail *why);
+	int (*before_switch)(struct job *job, const struct copy_disk *copy, struct vt_fail *why);
 };
 
 /*

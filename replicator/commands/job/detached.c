@@ -27,7 +27,9 @@ void detached_publish(const struct job *job)
 {
 	detached.run.job = job->record.job;
 	write_state();
-	if (detached.is)
+	bool hides_other =
+	    vt_jobs[job->kind].scope == VT_CLAIMS_NOTHING && vt_job_last_run(job->unit).job.runs;
+	if (detached.is && !hides_other)
 		vt_job_files_publish(&detached.files, job->unit);
 }
 

@@ -145,6 +145,7 @@ static enum exit_code claim(struct job *job)
 		return EX_DONE;
 	if (claim_take(&job->claim, claimed_unit(job), holder, &fail) != 0)
 		return job_fail(job, "%s", fail.text);
+	job->claimed = true;
 	return job_wait_for_steps(job, claimed_unit(job));
 }
 
@@ -185,13 +186,25 @@ static bool may_finish_by_itself(const struct job *job)
 }
 
 /* `stop` reads no record, because a disk that hangs must not hold it up. */
+static void read_record(struct job *job)
+{
+	if (!job->unit[0] || job->kind == VT_JOB_STOP)
+		return;
+	job_read_earlier(job);
+	/* No job builds on an interrupted move, whose constraints would falsify each forecast. */
+	if (!job->claimed || !vt_phase_has(job->earlier.job.phase, VT_PHASE_TIES_VM))
+		return;
+	job->verdict = VT_GATE_REPLACES;
+	job_end_earlier(job);
+	job_read_earlier(job);
+}
+
 static enum exit_code compare_with_record(struct job *job)
 {
 	char text[VT_JOB_TEXT];
 	struct vt_job *earlier = &job->earlier.job;
-	if (job->unit[0] && job->kind != VT_JOB_STOP)
-		job_read_earlier(job);
-	earlier->runs = earlier->phase && !job->claim.cpg && !job_is_unit_unclaimed(job->unit);
+	read_record(job);
+	earlier->runs = earlier->phase && !job->claimed && !job_is_unit_unclaimed(job->unit);
 	job->verdict = vt_gate_decide(job->kind, earlier->phase, earlier->runs);
 	if (automatic && !may_finish_by_itself(job))
 		return job_fail(job, "it has no job that vmtwin may finish by itself");
@@ -245,9 +258,23 @@ static const char *ending_of(const struct job *job, enum exit_code code)
 	return job->record.job.phase ? "has failed, and is half done" : "has failed";
 }
 
+void gate_enter_move(struct job *job, const char *unit, const char *host)
+{
+	job->unit = unit;
+	job->kind = VT_JOB_MOVE;
+	job_record_set_words(&job->record, ARGV("move", unit, host));
+	needs_find_unit(job);
+	job_find_primary(job);
+	job_read_earlier(job);
+	job->verdict = vt_gate_decide(job->kind, job->earlier.job.phase, false);
+	if (job->verdict == VT_GATE_BARRED)
+		job->verdict = VT_GATE_BESIDE;
+	job_prepare_record(job);
+}
+
 void gate_step_back(struct job *job)
 {
-	job->passed = false;
+	job->passed = job->claimed = false;
 	errand_group_leave(&job->claim);
 	job_unlock(job);
 }

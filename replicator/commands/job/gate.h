@@ -36,6 +36,8 @@ enum exit_code gate_open(struct job *job, const struct vt_call *call, enum vt_jo
  * refusal, or the result of the same job, which ran already and was followed.
  */
 bool gate_pass(struct job *job, enum exit_code *code);
+/* Lets the process that moves one VM for `job` keep a record of that unit, if it has no other. */
+void gate_enter_move(struct job *job, const char *unit, const char *host);
 /* Leaves the job and its record to the other host, to which it is relayed after all. */
 void gate_step_back(struct job *job);
 /* Ends the job on its unit: its record, unless it is half done, its claim and its lock. */

@@ -65,6 +65,7 @@ struct job {
 	struct job_record earlier;    /* that the unit had */
 	enum vt_gate_verdict verdict; /* about that */
 	struct job_record record;     /* this job's own */
+	bool claimed;		      /* also if corosync does not run, so that `claim` is empty */
 	bool passed, has_written;     /* the gate; its record */
 	bool awaits_status;	      /* the command ends only when status shows its result */
 };

@@ -12,12 +12,14 @@
 
 #include "base/conf/unitfile.h"
 #include "base/paths.h"
+#include "commands/job/gate.h"
 #include "commands/job/may_stop.h"
+#include "commands/job/phase.h"
 #include "cluster/pacemaker/change.h"
 #include "cluster/pacemaker/forecast.h"
 
 #define OFF_MS 5000	 /* for so long a VM is off before Pacemaker is asked what it intends */
-#define LIFETIME "PT30M" /* of a constraint, in case this host dies: longer than JOB_GUEST_MS */
+#define LIFETIME "PT30M" /* of a constraint that has no record: longer than JOB_GUEST_MS */
 /*
  * At most this many VMs may have moved before Pacemaker has followed. It follows them in the same
  * transitions, and must have done so within a minute (ra/vm/move/receive.c).
@@ -218,6 +220,15 @@ static bool goes_on(void *ctx, const struct status_unit *unit)
 	return !h->hopeless;
 }
 
+static void record_tie(const struct mover *m, const struct mover_vm *vm)
+{
+	struct job_tie *tie = &m->job->record.tie;
+	gate_enter_move(m->job, vm->unit, m->to);
+	g_strlcpy(tie->host, m->to, sizeof tie->host);
+	g_strlcpy(tie->resource, vm->pull == PULL_VM ? vm->rsc : "", sizeof tie->resource);
+	job_phase(m->job, VT_MOVE_PULLING);
+}
+
 static enum exit_code move_by_constraints(const struct mover *m, const struct mover_vm *vm)
 {
 	char failover[16];
@@ -232,6 +243,7 @@ static enum exit_code move_by_constraints(const struct mover *m, const struct mo
 	bool requests_restart = m->restart && !vm->arrived, both = vm->pull == PULL_VM;
 	if (requests_restart && job_live_step(m->job, "restart", vm->unit, m->from) != EX_DONE)
 		return EX_FAILED;
+	record_tie(m, vm);
 	bool accepted =
 	    constrain(&h, vm->clone) == EX_DONE && (!both || constrain(&h, vm->rsc) == EX_DONE);
 	bool there = accepted && job_await(m->job, &w);
@@ -239,6 +251,8 @@ static enum exit_code move_by_constraints(const struct mover *m, const struct mo
 	enum exit_code code = unconstrain(&h, vm->clone);
 	if (both && unconstrain(&h, vm->rsc) != EX_DONE)
 		code = EX_FAILED;
+	if (code == EX_DONE)
+		job_end_record(m->job, code);
 	if (requests_restart && !accepted)
 		job_live_step(m->job, "interrupt", vm->unit, m->from);
 	if (!accepted)

@@ -4,6 +4,8 @@
 #include <errno.h>
 #include <time.h>
 
+#include "cluster/pacemaker/change.h"
+
 static bool is_of_hosts(const struct job_record *record)
 {
 	return vt_job_has(record->job.kind, VT_JOB_OF_HOSTS);
@@ -89,12 +91,28 @@ static void remove_record(struct job *job, const struct job_record *record)
 		tell(job, job->primary, "drop-record", record);
 }
 
+static bool untie(const struct job *job)
+{
+	const struct job_tie *tie = &job->earlier.tie;
+	struct vt_fail fail = {0};
+	if (pacemaker_clear(VT_WORD("%s-mirror-clone", job->unit), tie->host, &fail) == 0 &&
+	    (!tie->resource[0] || pacemaker_clear(tie->resource, tie->host, &fail) == 0)) {
+		vt_job_log(&job->earlier.job, job->unit, "was interrupted, and is given up");
+		return true;
+	}
+	job_print(job, "an interrupted move still ties it to %s: %s", tie->host, fail.text);
+	return false;
+}
+
 /* A record that blocks a start is only ever overwritten. */
 void job_end_earlier(struct job *job)
 {
+	enum vt_job_phase phase = job->earlier.job.phase;
 	if (job->verdict != VT_GATE_REPLACES)
 		return;
-	if (!vt_phase_has(job->earlier.job.phase, VT_PHASE_BLOCKS_START))
+	bool stays = vt_phase_has(phase, VT_PHASE_BLOCKS_START) ||
+		     (vt_phase_has(phase, VT_PHASE_TIES_VM) && !untie(job));
+	if (!stays)
 		remove_record(job, &job->earlier);
 	job->verdict = VT_GATE_FREE;
 }
@@ -104,18 +122,18 @@ static int write_record(struct job *job, const struct job_record *record, struct
 	int rc = 0;
 	if (is_of_hosts(record) && is_peer_online(job) &&
 	    tell(job, job->other, "keep-record", record) != 0)
-		rc = vt_fail(fail, -EIO, "on %s: %s", job->other, g_strchomp(job->output));
+		rc = vt_fail(fail, -EIO, "the job cannot be recorded on %s: %s", job->other,
+			     g_strchomp(job->output));
 	if (rc < 0 && !vt_job_has(job->kind, VT_JOB_MUST_RUN))
 		return rc;
 	rc = job_record_write(record, job->unit, job->conf.directory);
 	if (rc < 0)
-		return vt_fail(fail, rc, "%s", strerror(-rc));
+		return vt_fail(fail, rc, "the job cannot be recorded: %s", strerror(-rc));
 	return 0;
 }
 
-enum exit_code job_phase(struct job *job, enum vt_job_phase phase)
+int job_try_phase(struct job *job, enum vt_job_phase phase, struct vt_fail *fail)
 {
-	struct vt_fail fail = {0};
 	struct job_record record = job->record;
 	record.job.phase = phase;
 	job_end_earlier(job);
@@ -123,14 +141,23 @@ enum exit_code job_phase(struct job *job, enum vt_job_phase phase)
 	    job->verdict != VT_GATE_BESIDE && (is_of_hosts(&record) || job_is_at_primary(job));
 	/* The other host may have release 0.5.0, which knows only its own mark. */
 	bool is_marked = vt_job_is_old_mark(&job->earlier.job) && phase == job_resumed_phase(job);
-	if (keeps && !is_marked && write_record(job, &record, &fail) < 0 &&
-	    !vt_job_has(job->kind, VT_JOB_MUST_RUN))
-		return job_fail(job, "the job cannot be recorded: %s", fail.text);
+	bool needs_record =
+	    !vt_job_has(job->kind, VT_JOB_MUST_RUN) || vt_phase_has(phase, VT_PHASE_COPIES_DISK);
+	if (keeps && !is_marked && write_record(job, &record, fail) < 0 && needs_record)
+		return fail->code;
 	if (keeps)
 		job->record.job.phase = phase;
 	job->has_written = keeps;
 	if (!vt_phase_has(phase, VT_PHASE_CANCELS))
 		job_begin_change(job);
+	return 0;
+}
+
+enum exit_code job_phase(struct job *job, enum vt_job_phase phase)
+{
+	struct vt_fail fail = {0};
+	if (job_try_phase(job, phase, &fail) < 0)
+		return job_fail(job, "%s", fail.text);
 	return EX_DONE;
 }
 

@@ -9,12 +9,14 @@
 #include <unistd.h>
 
 #include "base/os/domain_files.h"
-#include "base/paths.h"
 #include "base/text/shell.h"
 #include "vm/disks/disks.h"
 #include "vm/disks/volume.h"
+#include "vm/job/old_marks.h"
 #include "vm/running/dirty_layer.h"
+#include "vm/running/domain.h"
 #include "commands/job/copy_disk.h"
+#include "commands/job/phase.h"
 #include "commands/job/room.h"
 #include "commands/job/rules.h"
 
@@ -70,31 +72,33 @@ static void defer_signals(int how)
 	sigprocmask(how, &set, NULL);
 }
 
-static int mark_switch(const struct copy_disk *c, struct vt_fail *why)
+static int record_copy(struct job *job, const struct copy_disk *c, enum vt_job_phase phase,
+		       struct vt_fail *why)
 {
-	char from[DIR_PATH_MAX], to[DIR_PATH_MAX], dir[DIR_PATH_MAX];
-	defer_signals(SIG_BLOCK);
-	adopt_mark_path(c->dom, c->target, ADOPT_COPYING, from);
-	adopt_mark_path(c->dom, c->target, ADOPT_SWITCHING, to);
-	dir_parent(dir, c->to);
-	int rc = dir_flush(dir);
-	if (rc == 0 && rename(from, to) < 0 && errno != ENOENT)
-		rc = -errno;
-	else if (rc == 0)
-		rc = dir_flush(VT_EVENTS_DIR);
-	if (rc < 0)
-		return vt_fail(why, rc, "cannot write %s: %s", to, strerror(-rc));
-	return 0;
+	struct job_record *record = &job->record;
+	vm_uuid(c->dom, record->uuid);
+	g_strlcpy(record->disk, c->target, sizeof record->disk);
+	g_strlcpy(record->image, c->to, sizeof record->image);
+	return job_try_phase(job, phase, why);
 }
 
-static enum exit_code forget(const struct copy_disk *c)
+static int record_switch(struct job *job, const struct copy_disk *c, struct vt_fail *why)
 {
-	char mark[DIR_PATH_MAX];
-	for (enum adopt_mark kind = ADOPT_COPYING; kind <= ADOPT_SWITCHING; kind++) {
-		adopt_mark_path(c->dom, c->target, kind, mark);
-		unlink(mark);
-	}
-	dir_flush(VT_EVENTS_DIR);
+	char dir[DIR_PATH_MAX];
+	defer_signals(SIG_BLOCK);
+	dir_parent(dir, c->to);
+	int rc = dir_flush(dir);
+	if (rc < 0)
+		return vt_fail(why, rc, "cannot flush %s: %s", dir, strerror(-rc));
+	return record_copy(job, c, VT_PROTECT_SWITCHING, why);
+}
+
+static enum exit_code forget(struct job *job, const struct copy_disk *c)
+{
+	char uuid[VT_UUID_TEXT];
+	job_old_copy_remove(vm_uuid(c->dom, uuid));
+	job->record.image[0] = job->record.uuid[0] = job->record.disk[0] = '\0';
+	job_end_record(job, EX_DONE);
 	return EX_DONE;
 }
 
@@ -127,17 +131,19 @@ static enum exit_code define(struct vm_at_hand *v, const struct copy_disk *c)
 	dir_flush(VT_DEFINED_DIR);
 	job_print(v->job, "disk %s is %s now; the original is outdated, and stays as it is",
 		  c->target, c->to);
-	return forget(c);
+	return forget(v->job, c);
 }
 
 static enum exit_code copy_and_define(struct vm_at_hand *v, struct copy_disk *c)
 {
-	c->before_switch = mark_switch;
+	c->before_switch = record_switch;
 	enum exit_code code = copy_disk_live(v->job, c);
 	if (code == EX_DONE)
 		code = define(v, c);
 	else if (access(c->to, F_OK) != 0)
-		forget(c);
+		forget(v->job, c);
+	else
+		v->job->changed = true; /* so the record stays */
 	defer_signals(SIG_UNBLOCK);
 	return code;
 }
@@ -153,16 +159,8 @@ static bool has_below(const struct def_disk *disk, const char *path)
 	return image;
 }
 
-static bool read_mark(const struct copy_disk *c, enum adopt_mark kind, char to[VT_PATH_MAX])
-{
-	char mark[DIR_PATH_MAX];
-	adopt_mark_path(c->dom, c->target, kind, mark);
-	ssize_t len = readlink(mark, to, VT_PATH_MAX - 1);
-	to[len > 0 ? len : 0] = '\0';
-	return len > 0;
-}
-
-/* The mark is set before the switch, so it does not prove that the VM ever wrote to the copy. */
+/* The record is written before the switch, so it does not prove that the VM ever wrote to the copy.
+ */
 static enum exit_code ask_which(const struct vm_at_hand *v, const struct copy_disk *c)
 {
 	const struct def_disk *live = def_disk(&v->live, c->target);
@@ -181,19 +179,17 @@ static enum exit_code ask_which(const struct vm_at_hand *v, const struct copy_di
 			VT_SHELL("virsh", "edit", VT_DOMAIN_HERE(v->job->subject)));
 }
 
-static enum exit_code resume(struct vm_at_hand *v, const struct def_disk *defined)
+static enum exit_code resume(struct vm_at_hand *v, const struct job_record *record)
 {
-	char to[VT_PATH_MAX];
-	const char *target = defined->target;
-	const struct def_disk *live = def_disk(&v->live, target);
+	const char *to = record->image;
+	const struct def_disk *defined = def_disk(&v->defined, record->disk);
+	const struct def_disk *live = def_disk(&v->live, record->disk);
 	struct copy_disk c = {.dom = v->vm.dom,
-			      .target = target,
+			      .target = record->disk,
 			      .to = to,
 			      .format = format_of(live),
 			      .begun = true};
-	bool switching = read_mark(&c, ADOPT_SWITCHING, to);
-	if (!switching && !read_mark(&c, ADOPT_COPYING, to))
-		return EX_DONE;
+	bool switching = record->job.phase == VT_PROTECT_SWITCHING;
 	const struct protect_copy_facts facts = {
 	    .exists = access(to, F_OK) == 0,
 	    .switching = switching || has_below(live, to),
@@ -211,21 +207,36 @@ static enum exit_code resume(struct vm_at_hand *v, const struct def_disk *define
 			return job_fail(v->job, "cannot remove the partial copy %s: %s", to,
 					strerror(errno));
 		job_print(v->job, "the partial copy %s of an interrupted run was removed", to);
-		return forget(&c);
+		return forget(v->job, &c);
 	case COPY_FORGET:
-		return forget(&c);
+		return forget(v->job, &c);
 	case COPY_ASK:
 		break;
 	}
 	return ask_which(v, &c);
 }
 
+/* A run that has named the unit differently has its record under that name. */
+static enum exit_code resume_own(struct vm_at_hand *v)
+{
+	char uuid[VT_UUID_TEXT];
+	struct job_record copy, own;
+	if (!job_record_find_copy(&copy, vm_uuid(v->vm.dom, uuid)))
+		return EX_DONE;
+	job_record_find(&own, v->job->unit, NULL);
+	if (!vt_job_is_old_mark(&copy.job) && strcmp(own.uuid, uuid) != 0)
+		return job_fail(v->job,
+				"an earlier run has begun to copy disk %s; finish it with `%s`",
+				copy.disk, copy.job.command);
+	return resume(v, &copy);
+}
+
 enum exit_code protect_disks_resume(struct job *job)
 {
 	struct vm_at_hand v;
 	enum exit_code code = open_vm(&v, job);
-	for (const struct def_disk *d = v.defined.disks; d && code == EX_DONE; d = d->next)
-		code = resume(&v, d);
+	if (code == EX_DONE)
+		code = resume_own(&v);
 	return close_vm(&v, code);
 }
 
@@ -338,19 +349,14 @@ static enum exit_code name_copy(const struct job *job, const struct vt_unitconf 
 static enum exit_code begin(struct vm_at_hand *v, const struct vt_unitconf *conf,
 			    const struct adopt_disk *disk)
 {
-	char to[VT_PATH_MAX], mark[DIR_PATH_MAX];
+	char to[VT_PATH_MAX];
+	struct vt_fail fail = {0};
 	struct copy_disk c = copy_of(v, disk);
 	c.to = to;
 	if (name_copy(v->job, conf, &c, to) != EX_DONE)
 		return EX_FAILED;
-	adopt_mark_path(c.dom, c.target, ADOPT_COPYING, mark);
-	int rc = dir_make(VT_EVENTS_DIR, 0755);
-	if (rc == 0 && symlink(to, mark) < 0)
-		rc = -errno;
-	else if (rc == 0)
-		rc = dir_flush(VT_EVENTS_DIR);
-	if (rc < 0)
-		return job_fail(v->job, "cannot write %s: %s", mark, strerror(-rc));
+	if (record_copy(v->job, &c, VT_PROTECT_COPYING, &fail) < 0)
+		return job_fail(v->job, "%s", fail.text);
 	return copy_and_define(v, &c);
 }
 

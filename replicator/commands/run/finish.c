@@ -7,7 +7,7 @@ enum exit_code finish_command(const struct vt_call *call)
 	struct vt_unitconf conf;
 	struct job_record record;
 	if (vt_unitconf_load(&conf, VT_UNIT_DIR, call->unit, NULL) < 0 ||
-	    !job_record_read(&record, conf.name, VT_WORD("%s/data", conf.store)))
+	    !job_record_find(&record, conf.name, VT_WORD("%s/data", conf.store)))
 		return EX_DONE;
 	const struct vt_job_row *row = &vt_jobs[record.job.kind];
 	g_autofree char *lines = g_strconcat("vmtwin\n", record.words, NULL);

@@ -54,7 +54,10 @@ static enum exit_code run(struct mover *m, const char *requested_host, bool canc
 			return job_live_refuse(job);
 		enum exit_code code;
 		job_set_interrupt_message(JOB_NOT_BEGUN);
-		if (job_detach(job, &code) || !gate_pass(job, &code))
+		if (job_detach(job, &code))
+			return code;
+		job_refresh(job);
+		if (!gate_pass(job, &code))
 			return code;
 		job_refresh_status(job->subject, true);
 	}

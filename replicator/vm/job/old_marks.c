@@ -6,6 +6,7 @@
 #include <unistd.h>
 
 #include "base/os/spawn.h"
+#include "base/report/outcome.h"
 #include "base/text/shell.h"
 #include "vm/files/snapshot_names.h"
 #include "vm/unit/dirs.h"
@@ -85,4 +86,44 @@ int job_old_marks_remove(const char *files)
 	     mark++)
 		rc = dir_unlink(files, *mark);
 	return rc;
+}
+
+/* ---- protect's links: PHASE-UUID-DISK -------------------------------------------------------- */
+
+#define LINK_START(phase, uuid) VT_WORD("%s-%s-", vt_phases[phase].name, uuid)
+
+static bool read_link(struct job_record *record, const char *name, enum vt_job_phase phase,
+		      const char *uuid)
+{
+	const char *start = LINK_START(phase, uuid);
+	if (!g_str_has_prefix(name, start))
+		return false;
+	g_autofree char *copy = g_file_read_link(VT_WORD(VT_EVENTS_DIR "/%s", name), NULL);
+	if (!copy)
+		return false;
+	record->job = (struct vt_job){.kind = VT_JOB_PROTECT, .phase = phase};
+	g_strlcpy(record->image, copy, sizeof record->image);
+	g_strlcpy(record->uuid, uuid, sizeof record->uuid);
+	g_strlcpy(record->disk, name + strlen(start), sizeof record->disk);
+	return true;
+}
+
+bool job_old_copy_read(struct job_record *record, const char *uuid)
+{
+	g_autoptr(GDir) dir = g_dir_open(VT_EVENTS_DIR, 0, NULL);
+	*record = (struct job_record){.starts = false};
+	for (const char *name; dir && (name = g_dir_read_name(dir));)
+		if (read_link(record, name, VT_PROTECT_COPYING, uuid) ||
+		    read_link(record, name, VT_PROTECT_SWITCHING, uuid))
+			return true;
+	return false;
+}
+
+int job_old_copy_remove(const char *uuid)
+{
+	struct job_record old;
+	if (!job_old_copy_read(&old, uuid))
+		return 0;
+	return dir_unlink(VT_EVENTS_DIR,
+			  VT_WORD("%s%s", LINK_START(old.job.phase, uuid), old.disk));
 }

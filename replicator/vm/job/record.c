@@ -63,6 +63,10 @@ char *job_record_encode(const struct job_record *record)
 	vt_json_number(json, "began", (uint64_t)record->job.began);
 	vt_json_bool(json, "starts", record->starts);
 	put_text(json, "image", record->image);
+	put_text(json, "uuid", record->uuid);
+	put_text(json, "disk", record->disk);
+	put_text(json, "tied_to", record->tie.host);
+	put_text(json, "resource", record->tie.resource);
 	put_text(json, "keeper", record->keeper);
 	if (record->backup.source[0]) {
 		struct json_object *backup = vt_json_object(json, "backup");
@@ -91,6 +95,10 @@ static void take_members(struct job_record *record, const struct json_object *js
 	GET_TEXT(record->words, json, "arguments");
 	record->starts = vt_json_get_bool(json, "starts");
 	GET_TEXT(record->image, json, "image");
+	GET_TEXT(record->uuid, json, "uuid");
+	GET_TEXT(record->disk, json, "disk");
+	GET_TEXT(record->tie.host, json, "tied_to");
+	GET_TEXT(record->tie.resource, json, "resource");
 	GET_TEXT(record->keeper, json, "keeper");
 	GET_TEXT(record->backup.source, backup, "source");
 	GET_TEXT(record->backup.unit, backup, "unit");
@@ -138,6 +146,18 @@ bool job_record_find(struct job_record *record, const char *unit, const char *fi
 {
 	return read_file(record, VT_WORD(JOB_RECORDS_DIR "/%s.json", unit)) ||
 	       (files && job_record_read(record, unit, files));
+}
+
+bool job_record_find_copy(struct job_record *record, const char *uuid)
+{
+	g_autoptr(GDir) dir = g_dir_open(JOB_RECORDS_DIR, 0, NULL);
+	for (const char *name; dir && (name = g_dir_read_name(dir));)
+		if (g_str_has_suffix(name, ".json") &&
+		    read_file(record, VT_WORD(JOB_RECORDS_DIR "/%s", name)) &&
+		    vt_phase_has(record->job.phase, VT_PHASE_COPIES_DISK) &&
+		    strcmp(record->uuid, uuid) == 0)
+			return true;
+	return job_old_copy_read(record, uuid);
 }
 
 bool job_record_blocks_start(struct vt_job *job, const char *unit, const char *files)

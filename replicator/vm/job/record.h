@@ -11,6 +11,7 @@
 #define VMTWIN_VM_JOB_RECORD_H
 
 #include "base/job/report.h"
+#include "base/os/domain_files.h"
 #include "base/paths.h"
 
 #define JOB_RECORD ".job.json"
@@ -21,7 +22,12 @@ struct job_record {
 	struct vt_job job;		   /* its phase is VT_PHASE_NONE if there is no record */
 	char words[JOB_WORDS];		   /* the arguments of vmtwin, one on each line */
 	bool starts;			   /* the VM is to run afterwards */
-	char image[VT_PATH_MAX];	   /* that add-disk makes */
+	char image[VT_PATH_MAX];	   /* that add-disk or protect makes */
+	char uuid[VT_UUID_TEXT], disk[64]; /* the VM and its disk of which that is a copy */
+	struct job_tie {
+		char host[VT_HOST_NAME_MAX + 1];
+		char resource[256]; /* of the VM, if not only its mirror is tied */
+	} tie;
 	char keeper[VT_HOST_NAME_MAX + 1]; /* unprotect has found the newest copy there */
 	struct job_backup {
 		char source[VT_PATH_MAX];	 /* a point's name, or a directory */
@@ -43,6 +49,11 @@ bool job_record_decode(struct job_record *record, const char *text);
 bool job_record_read(struct job_record *record, const char *unit, const char *files);
 /* Does the same for this host's own record of the unit, and then for `files`, unless it is NULL. */
 bool job_record_find(struct job_record *record, const char *unit, const char *files);
+/*
+ * Finds this host's record of a copy that protect makes of a disk of the VM `uuid`, whichever name
+ * its unit was to get. Returns true if there is one.
+ */
+bool job_record_find_copy(struct job_record *record, const char *uuid);
 /* Returns true, with the job in *job, if the record among the files keeps the VM from starting. */
 bool job_record_blocks_start(struct vt_job *job, const char *unit, const char *files);
 /* Returns the same, for those who need neither the job nor its unit. */

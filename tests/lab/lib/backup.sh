@@ -83,6 +83,8 @@ backup_ends() { # CODE TEXT
 	cat "$world/backup.out"
 	[ "$(cat "$world/backup.code")" = "$1" ] && grep -qE -- "$2" "$world/backup.out"
 }
-kill_backup() { on "$1" kill "-$2" "$(cat "$world/backup.pid")"; } # HOST SIGNAL
-child_of_backup() { quiet_on "$1" pgrep -x -P "$(cat "$world/backup.pid")" "$2"; } # HOST NAME
+kill_command() { on "$1" kill "-$2" "$(cat "$world/backup.pid")"; }                     # HOST SIGNAL
+backup_job() { quiet_on "$1" pgrep -x -P "$(cat "$world/backup.pid")" vmtwin-job; } # HOST
+kill_backup() { on "$1" kill "-$2" "$(backup_job "$1")"; }                          # HOST SIGNAL
+child_of_backup() { quiet_on "$1" pgrep -x -P "$(backup_job "$1")" "$2"; }          # HOST NAME
 kill_child() { on "$1" kill -9 "$(child_of_backup "$1" "$2")"; }                    # HOST NAME

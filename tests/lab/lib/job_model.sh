@@ -15,7 +15,7 @@
 readonly kinds=$repo/replicator/base/job/kinds.c slots=6
 readonly unit_files=/etc/vmtwin/units
 declare -A in_snapshot=() # by its time
-model=() in_backup='' writes=0 played=()
+model=() in_backup=() last_point='' writes=0 played=()
 
 # Like check, but the command may change the model.
 check_here() { # WHAT CMD...
@@ -44,7 +44,9 @@ words_of() { # JOB
 	restore-new) words=(restore vm1 --as vm2) ;;
 	delete) words=(delete vm2 --yes) ;;
 	standby | unstandby) words=("$1" "$(vm_host)") ;;
-	update) words=() ;; # It needs systemd: see tests/machines.
+	backup) words=(backup vm1) ;;
+	discard-fork) words=(discard-fork vm1 --yes --even-so) ;;
+	update | shutdown) words=() ;; # They need systemd: see tests/machines.
 	*) return 1 ;;
 	esac
 }
@@ -58,23 +60,27 @@ has_unit() { quiet_on host1 test -e "$unit_files/$1.conf" || quiet_on host2 test
 snapshot_time() { job "$(vm_host)" status vm1 --json | jq -r '.units[0].snapshot.time // empty'; }
 has_snapshot() { quiet_on "$(vm_host)" test -d "$vm_dir/vmtwin-snapshot"; }
 has_snapshot_or_gets_one() { has_snapshot || { job "$(vm_host)" snapshot vm1 && learn_snapshot; }; }
-gets_disk_outside() {
-	local image=/var/lib/libvirt/images/outside-$writes.raw host
+gets_disk_in() { # DIRECTORY
+	local image=$1/outside-$writes.raw host
 	host=$(vm_host)
 	outside=$(comm -23 <(printf 'vd%s\n' {a..z}) <(virsh_on "$host" domblklist vm1 | awk '{ print $1 }' | sort) | head -n 1)
-	on "$host" truncate -s 8M "$image" && virsh_on "$host" attach-disk vm1 "$image" "$outside" --config && job "$host" restart vm1 --force
+	on "$host" truncate -s 8M "$image" && on "$host" sync -f "$image" && virsh_on "$host" attach-disk vm1 "$image" "$outside" --config
 }
+# protect copies a disk while the VM runs only if that is on another mount.
+gets_disk_for() { [[ $1 != @(copying|switching) ]] || { gets_disk_in /srv && restarts_by_hand; }; } # PHASE
+restarts_by_hand() { virsh_on "$(vm_host)" 'destroy vm1; start vm1' && on "$(vm_host)" sync; }
 
 # Gives the job something to do.
-prepare() { # JOB
+prepare() { # JOB [DETAIL]
 	outside=''
 	case $1 in
 	revert | delete-snapshot) has_snapshot_or_gets_one ;;
 	snapshot | unprotect) ! has_snapshot || job "$(vm_host)" snapshot vm1 --delete ;;
-	import-disk) gets_disk_outside ;;
+	import-disk) gets_disk_in /var/lib/libvirt/images && job "$(vm_host)" restart vm1 --force ;;
 	delete) has_unit vm2 || job "$(vm_host)" restore vm1 --as vm2 ;;
 	restore-new) ! has_unit vm2 || job "$(vm_host)" delete vm2 --yes ;;
-	protect) prepare unprotect && typed "$(vm_host)" unprotect vm1 && runs_as_ordinary_vm ;;
+	protect) prepare unprotect && typed "$(vm_host)" unprotect vm1 && runs_as_ordinary_vm && gets_disk_for "${2:-}" ;;
+	discard-fork) on_both bash -c 'rm -rf "$1".fork-*' - "$store" ;;
 	esac
 }
 
@@ -97,12 +103,18 @@ learn_snapshot() {
 	local time
 	time=$(on "$(vm_host)" cat "$vm_dir/vmtwin-snapshot/time") && : "${in_snapshot[$time]:=${model[*]}}"
 }
-content_after() { # JOB, if it does all its work
+content_after() { # JOB, if it does all its work; prints a line for each possibility
 	case $1 in
 	revert) has_snapshot && echo "${in_snapshot[$(on "$(vm_host)" cat "$vm_dir/vmtwin-snapshot/time")]}" || echo "${model[*]}" ;;
-	restore) echo "$in_backup" ;;
+	restore) printf '%s\n' "${in_backup[@]}" ;;
 	*) echo "${model[*]}" ;;
 	esac
+}
+# A backup beside another job may have the disk as it was before that job, or after it.
+learn_backup() { # CONTENT...
+	local point
+	point=$(points | tail -n 1)
+	[ "$point" = "$last_point" ] || in_backup=("$@") last_point=$point
 }
 holds_one_of() { # CONTENT...
 	local now allowed
@@ -134,7 +146,7 @@ begin_model() {
 	check_here "the guest writes" guest_writes || exit
 	use_engine borg
 	back_up
-	in_backup=${model[*]}
+	learn_backup "${model[*]}"
 	cp "$build/lab-tools/step.so" "$world/"
 }
 
@@ -156,12 +168,19 @@ runs_as_ordinary_vm() {
 	vm_runs_on "$keeper" || virsh_on "$keeper" start vm1
 }
 
-# Prints what status advises now, as HOST and COMMAND. A half-done job goes first.
+# Answers the question of protect after an interrupted switch.
+keeps_original() {
+	local copy
+	copy=$(tail -n 1 "$world/all-said" | sed -n 's/.* switched to its copy \([^ ]*\)\. .*/\1/p')
+	[ -n "$copy" ] && on "$(vm_host)" rm "$copy"
+}
+
+# Prints what status advises now, as HOST and COMMAND. A half-done job goes first, unless vmtwin gives it up at once.
 advice() {
 	local host
 	for host in host1 host2; do job "$host" status --json 2>/dev/null; done | jq -rs '
-		[(.[].units[] | select(.job.state == "interrupted") | "\(.hosts[0].host) \(.job.command)"),
-		 (.[].units[] | select(.name == "vm1" and .job == null and .health.command) | "\(.health.host) \(.health.command)")][0] // empty'
+		[(.[].units[] | select(.job.state == "interrupted" and .job.phase != "pulling") | "\(.hosts[0].host) \(.job.command)"),
+		 (.[].units[] | select(.unit == "vm1" and .job == null and .health.command) | "\(.health.host // .hosts[0].host) \(.health.command)")][0] // empty'
 }
 is_at_rest() { [ -z "$(advice)" ] && is_green && has_no_record; }
 has_lasting_advice() {
@@ -177,7 +196,7 @@ settle() {
 	for _ in 1 2 3 4 5 6; do
 		if ! has_unit vm1; then
 			vm_host >/dev/null 2>&1 || runs_as_ordinary_vm || return
-			typed "$(vm_host)" protect vm1 || return
+			typed "$(vm_host)" protect vm1 || { keeps_original && typed "$(vm_host)" protect vm1; } || return
 		fi
 		advised=''
 		wait_for 180 eval 'is_at_rest || has_lasting_advice' || tell_state || return
@@ -231,7 +250,7 @@ act() { # HOST MANNER DETAIL WORD...
 		return
 		;;
 	with)
-		allowed+=("$(content_after "$3")")
+		mapfile -t -O ${#allowed[@]} allowed < <(content_after "$3")
 		words_of "$3"
 		typed "$(other "$1")" "${words[@]}" >/dev/null &
 		;;
@@ -249,16 +268,17 @@ play() { # STEP
 	local name place manner detail host words before allowed done_content
 	IFS=: read -r name place manner detail <<<"$1"
 	played+=("$1")
-	check_here "$1: it has something to do" prepare "$name" || return
+	check_here "$1: it has something to do" prepare "$name" "$detail" || return
 	guest_writes || { fail "$1: the guest cannot write"; return 1; }
-	host=$(vm_host) before=$(fingerprint) done_content=$(content_after "$name")
+	host=$(vm_host) before=$(fingerprint)
+	mapfile -t done_content < <(content_after "$name")
 	[ "$place" = vm ] || host=$(other "$host")
-	allowed=("${model[*]}" "$done_content")
+	allowed=("${model[*]}" "${done_content[@]}")
 	words_of "$name"
 	act "$host" "$manner" "$detail" "${words[@]}"
 	[[ $detail != [a-z]* || $manner = with ]] || check "$1: it has reached that phase" eval '[ -n "$step" ] || ! cat "$world/said"' || return
 	if [ "$manner" != with ] && [ "$code" = 0 ]; then
-		allowed=("$done_content")
+		allowed=("${done_content[@]}")
 	elif [ "$manner" = alone ] && grep -q 'nothing was changed' "$world/said"; then
 		allowed=("${model[*]}")
 		check "$1: its refusal has changed nothing" are_equal "$before" "$(fingerprint)" || return
@@ -268,6 +288,7 @@ play() { # STEP
 		lab power-cut "$lab_name" "$(vm_host)"
 		check "$1: green survives a power cut" settle || return
 	fi
+	[[ $1 != *backup* ]] || learn_backup "${allowed[@]}"
 	check_here "$1: the disk has what the model says" holds_one_of "${allowed[@]}"
 }
 

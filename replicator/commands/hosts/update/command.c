@@ -171,6 +171,7 @@ static enum exit_code cancel(struct job *job)
 		puts("No update is under way.");
 		return EX_DONE;
 	}
+	update_log("is cancelled");
 	puts("The update is cancelled.");
 	if (!u->why[0])
 		printf("%s finishes its present step. Wait until `systemctl status vmtwin-update` "

@@ -305,6 +305,7 @@ static int stop(struct part *p, const char *why)
 	char text[VT_UPDATE_TEXT];
 	vt_text_line(p->now.why, sizeof p->now.why, why[0] ? why : "a command has failed");
 	puts(vt_update_text(&p->now, time(NULL), text));
+	update_log("has failed, and is half done");
 	return update_store(&p->job, &p->now, &p->fail);
 }
 
@@ -331,6 +332,7 @@ static int advance(struct part *p)
 	if (next == VT_UPDATE_STEPS) { /* a killed pass_turn() leaves a record on this node too */
 		if (update_forget(job->self, &p->fail) < 0)
 			return -EIO;
+		update_log("is done");
 		return update_forget(job->other, &p->fail);
 	}
 	if (next == VT_UPDATE_REBOOT && !p->now.reboot && !update_needs_reboot())

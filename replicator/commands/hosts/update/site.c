@@ -33,6 +33,11 @@ int update_forget(const char *waiting_host, struct vt_fail *fail)
 	return pacemaker_set_attribute(waiting_host, VT_UPDATE_ATTRIBUTE, NULL, fail);
 }
 
+void update_log(const char *event)
+{
+	vt_job_log(&(struct vt_job){.command = "vmtwin update"}, "", event);
+}
+
 bool update_runs_on(const struct status_unit *unit, const char *host)
 {
 	return status_vm_is_up(unit) && strcmp(unit->vm.host, host) == 0;

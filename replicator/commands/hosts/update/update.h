@@ -36,6 +36,8 @@ int update_store(const struct job *job, const struct vt_update *u, struct vt_fai
  * is about. Returns 0, or a negative errno with `fail` set.
  */
 int update_forget(const char *waiting_host, struct vt_fail *fail);
+/* Adds an event of the update to the log of all jobs. */
+void update_log(const char *event);
 /*
  * Checks, by the last job_survey(), that either host may be taken out of service now. With
  * `restart`, VMs that are unprotected or cannot move live are no obstacle. Returns 0 if so, or a

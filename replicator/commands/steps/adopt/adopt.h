@@ -220,15 +220,6 @@ int adopt_drop_copies(const struct adopt *a, struct vt_fail *fail);
 int adopt_name_bases(const struct adopt *a, struct vt_fail *fail);
 
 /*
- * A symbolic link by which `vmtwin protect` records the copy that it makes of a running VM's disk.
- * It is renamed before the VM switches to the copy, from when on the original may be outdated.
- */
-enum adopt_mark { ADOPT_COPYING, ADOPT_SWITCHING };
-/* Stores in `out` the path of that mark for the disk `target` of the domain. */
-void adopt_mark_path(virDomainPtr dom, const char *target, enum adopt_mark mark,
-		     char out[DIR_PATH_MAX]);
-
-/*
  * Does steps 1 to 7. If an error occurs before libvirt has the new definition in step 5, everything
  * is undone; after that, the next run continues. Returns 0, or a negative errno with `fail` set.
  */

@@ -13,6 +13,7 @@
 #include "vm/disks/layers.h"
 #include "vm/disks/volume.h"
 #include "vm/running/domain.h"
+#include "vm/job/record.h"
 
 struct gathering {
 	struct adopt *a;
@@ -194,13 +195,20 @@ static int add_outside(struct gathering *p, const char *what, const char *path, 
 	return 0;
 }
 
+static bool may_have_switched(virDomainPtr dom, const char *disk)
+{
+	char uuid[VT_UUID_TEXT];
+	struct job_record copy;
+	return job_record_find_copy(&copy, vm_uuid(dom, uuid)) &&
+	       copy.job.phase == VT_PROTECT_SWITCHING && strcmp(copy.disk, disk) == 0;
+}
+
 static int add_source(struct gathering *p, const struct adopt_source *s)
 {
-	char mark[DIR_PATH_MAX], real[VT_PATH_MAX];
+	char real[VT_PATH_MAX];
 	struct stat st;
 	const char *domain = virDomainGetName(p->a->vm.dom);
-	adopt_mark_path(p->a->vm.dom, s->what, ADOPT_SWITCHING, mark);
-	if (!p->a->vm.only_planned && lstat(mark, &st) == 0)
+	if (!p->a->vm.only_planned && may_have_switched(p->a->vm.dom, s->what))
 		return vt_fail(p->fail, -EINPROGRESS,
 			       "disk %s may be outdated, because the switch to its copy was "
 			       "interrupted; finish that with %s",

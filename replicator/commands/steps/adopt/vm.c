@@ -98,15 +98,6 @@ int adopt_vm_define(struct adopted_vm *vm, const char *xml, struct vt_fail *fail
 	return 0;
 }
 
-void adopt_mark_path(virDomainPtr dom, const char *target, enum adopt_mark mark,
-		     char out[DIR_PATH_MAX])
-{
-	char uuid[VIR_UUID_STRING_BUFLEN] = "";
-	virDomainGetUUIDString(dom, uuid);
-	snprintf(out, DIR_PATH_MAX, VT_EVENTS_DIR "/%s-%s-%.63s",
-		 mark == ADOPT_COPYING ? "copying" : "switching", uuid, target);
-}
-
 void adopt_vm_refresh_pools(const struct adopted_vm *vm)
 {
 	virStoragePoolPtr *all = NULL;

@@ -35,29 +35,34 @@ static void each_interrupted_job_has_its_verdicts(void **state)
 				       [VT_GATE_BESIDE] = '.',
 				       [VT_GATE_BARRED] = 'X'};
 	/* start, stop, restart; move, by restart; set; add, grow, import, tune, repair, undo;
-	 * snapshot, merge, revert; restore, new; protect, unprotect, delete; the three of hosts */
+	 * snapshot, merge, revert; restore, new; protect, unprotect, delete; backup, discard-fork;
+	 * the four of hosts */
 	static const char *const expected[VT_JOB_PHASES] = {
-	    [VT_RESTART_STOPPING] = "eef .. . eee.ee eee e. .ee ...",
-	    [VT_RESTART_STARTING] = "eef .. . eee.ee eee e. .ee ...",
-	    [VT_ADD_DISK_ADDING] = "... .. . fXX..X XXe e. .ee ...",
-	    [VT_IMPORT_DISK_COPYING] = "... X. . XXf..X XXe e. .ee ...",
-	    [VT_REPAIR_DISKS_REPAIRING] = "eee .. . eee.fe eee e. .ee ...",
-	    [VT_SNAPSHOT_TAKING] = "... X. . XXX..X feX e. .Xe ...",
-	    [VT_MERGE_MERGING] = "... X. . XXX..X efX e. .ee ...",
-	    [VT_REVERT_STOPPING] = "eee .. . eee.ee eef e. .ee ...",
-	    [VT_REVERT_REPLACING] = "X.X XX . XXXXXX XXf eX .Xe ...",
-	    [VT_REVERT_STARTING] = "eee .. . eee.ee eef e. .ee ...",
-	    [VT_RESTORE_FETCHING] = "eee .. . eee.ee eee f. .ee ...",
-	    [VT_RESTORE_STOPPING] = "eee .. . eee.ee eee f. .ee ...",
-	    [VT_RESTORE_REFETCHING] = "X.X XX . XXXXXX XXX fX .Xe ...",
-	    [VT_RESTORE_REPLACING] = "X.X XX . XXXXXX XXX fX .Xe ...",
-	    [VT_RESTORE_STARTING] = "eee .. . eee.ee eee f. .ee ...",
-	    [VT_RESTORE_NEW_PROTECTING] = "e.e ee e eeeeee eee ef eee ...",
-	    [VT_PROTECT_ADOPTING] = "e.e ee e eeeeee eee ee fee ...",
-	    [VT_UNPROTECT_LEAVING] = "X.X XX X XXXXXX XXX XX efe ...",
-	    [VT_UNPROTECT_RELEASING] = "X.X XX X XXXXXX XXX XX Xfe ...",
-	    [VT_DELETE_LEAVING] = "X.X XX X XXXXXX XXX XX eXf ...",
-	    [VT_DELETE_DELETING] = "X.X XX X XXXXXX XXX XX XXf ...",
+	    [VT_RESTART_STOPPING] = "eef .. . eee.ee eee e. .ee .. ....",
+	    [VT_RESTART_STARTING] = "eef .. . eee.ee eee e. .ee .. ....",
+	    [VT_MOVE_PULLING] = "e.e fe e eeeeee eee ee eee .. ....",
+	    [VT_ADD_DISK_ADDING] = "... .. . fXX..X XXe e. .ee .. ....",
+	    [VT_IMPORT_DISK_COPYING] = "... X. . XXf..X XXe e. .ee .. ....",
+	    [VT_REPAIR_DISKS_REPAIRING] = "eee .. . eee.fe eee e. .ee .. ....",
+	    [VT_SNAPSHOT_TAKING] = "... X. . XXX..X feX e. .Xe .. ....",
+	    [VT_MERGE_MERGING] = "... X. . XXX..X efX e. .ee .. ....",
+	    [VT_REVERT_STOPPING] = "eee .. . eee.ee eef e. .ee .. ....",
+	    [VT_REVERT_REPLACING] = "X.X XX . XXXXXX XXf eX .Xe .. ....",
+	    [VT_REVERT_STARTING] = "eee .. . eee.ee eef e. .ee .. ....",
+	    [VT_RESTORE_FETCHING] = "eee .. . eee.ee eee f. .ee .. ....",
+	    [VT_RESTORE_STOPPING] = "eee .. . eee.ee eee f. .ee .. ....",
+	    [VT_RESTORE_REFETCHING] = "X.X XX . XXXXXX XXX fX .Xe .. ....",
+	    [VT_RESTORE_REPLACING] = "X.X XX . XXXXXX XXX fX .Xe .. ....",
+	    [VT_RESTORE_STARTING] = "eee .. . eee.ee eee f. .ee .. ....",
+	    [VT_RESTORE_NEW_PROTECTING] = "e.e ee e eeeeee eee ef eee .. ....",
+	    [VT_PROTECT_COPYING] = "X.X XX X XXXXXX XXX Xe fXe .. ....",
+	    [VT_PROTECT_SWITCHING] = "X.X XX X XXXXXX XXX Xe fXe .. ....",
+	    [VT_PROTECT_ADOPTING] = "e.e ee e eeeeee eee ee fee .. ....",
+	    [VT_UNPROTECT_LEAVING] = "X.X XX X XXXXXX XXX XX efe .. ....",
+	    [VT_UNPROTECT_RELEASING] = "X.X XX X XXXXXX XXX XX Xfe .. ....",
+	    [VT_DELETE_LEAVING] = "X.X XX X XXXXXX XXX XX eXf .. ....",
+	    [VT_DELETE_DELETING] = "X.X XX X XXXXXX XXX XX XXf .. ....",
+	    [VT_DISCARD_FORK_EXCHANGING] = "e.e ee e eeeeee eee ee eee .f ....",
 	};
 	(void)state;
 	for (enum vt_job_phase phase = 1; phase < VT_JOB_PHASES; phase++) {
@@ -93,6 +98,8 @@ static void there_is_always_a_way_on(void **state)
 		holds(vt_gate_decide(kind, phase, false) == VT_GATE_RESUMES);
 		holds(passes(VT_JOB_STOP, phase, false) && passes(VT_JOB_STOP, phase, true));
 		holds(passes(VT_JOB_DELETE, phase, false) && passes(VT_JOB_STANDBY, phase, false));
+		holds(passes(VT_JOB_SHUTDOWN, phase, true) &&
+		      passes(VT_JOB_DISCARD_FORK, phase, false));
 		kind = vt_phases[phase].undo;
 		holds(!kind || vt_gate_decide(kind, phase, false) == VT_GATE_REPLACES);
 	}
