@@ -191,7 +191,7 @@ int dir_unlink(const char *dir, const char *name)
 {
 	char path[DIR_PATH_MAX];
 	int rc = dir_join(path, dir, name);
-	if (rc < 0 || access(path, F_OK) != 0)
+	if (rc < 0 || faccessat(AT_FDCWD, path, F_OK, AT_SYMLINK_NOFOLLOW) != 0)
 		return rc;
 	if (unlink(path) < 0 && errno != ENOENT)
 		return -errno;
