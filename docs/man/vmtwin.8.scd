@@ -309,7 +309,7 @@ revert or restore that has begun to replace files.
 	Saves the VM now to the repository that *vmtwin-backup.conf*(5) names. Without _UNIT_ it saves all VMs that the file does not skip,
 	one after the other, and goes on if one fails. Type it on either host: the secondary does the work, or else the host that runs the unit
 	alone. The command waits while another backup runs. After a good backup it prunes the VM's old backups. If the pruning fails, the command
-	says so and still exits with 0. Ctrl-C ends a backup that runs on this host, but not one on the other host. A timer makes the nightly
+	says so and still exits with 0. Ctrl-C ends the backup, but without _UNIT_ not one that runs on the other host. A timer makes the nightly
 	backups; /usr/share/doc/vmtwin/docs/guide/BACKUP.md explains them.
 
 	*--list* [*--json*]

@@ -15,7 +15,7 @@
 #define INTERRUPTED ".interrupted" /* a run file: when to try which job next */
 #define FIRST_TRY_S 60		   /* a person at the terminal goes first */
 #define NEXT_TRY_S 600
-#define NEXT_UNTYING_S 10
+#define NEXT_TIDYING_S 10
 
 /* Nothing but its claim tells that a job on the other host has been killed. */
 static bool is_host_record_claimed(const char *unit)
@@ -66,13 +66,16 @@ static void finish_when_due(const char *unit, const struct vt_job *job)
 	}
 }
 
-/* Either host does this, because the VM may have no host until its constraints are gone. */
-static void untie_when_due(const char *unit, const struct vt_job *job)
+/* Each host tends its own record: it may be outdated, or keep a VM tied to a host that is dead. */
+static void tidy_when_due(const char *unit, const struct vt_job *job)
 {
 	struct vt_kv kv;
 	vt_run_file_load(&kv, unit, INTERRUPTED);
-	if (vt_kv_long(&kv, "began", -1) != job->began || seconds() >= vt_kv_long(&kv, "due_s", 0))
-		finish(unit, job, seconds() + NEXT_UNTYING_S);
+	bool is_new = vt_kv_long(&kv, "began", -1) != job->began;
+	if (is_new)
+		vt_job_log(job, unit, "is half done");
+	if (is_new || seconds() >= vt_kv_long(&kv, "due_s", 0))
+		finish(unit, job, seconds() + NEXT_TIDYING_S);
 }
 
 void ready_tend_job(const struct vt_unitconf *unit, struct vt_job *job)
@@ -84,8 +87,8 @@ void ready_tend_job(const struct vt_unitconf *unit, struct vt_job *job)
 		*job = here;
 	else if (job->phase == VT_PHASE_NONE)
 		vt_run_file_save(&(struct vt_kv){.len = 0}, unit->name, INTERRUPTED);
-	else if (!job->runs && vt_phase_has(job->phase, VT_PHASE_TIES_VM))
-		untie_when_due(unit->name, job);
+	else if (!job->runs && vt_job_has(job->kind, VT_JOB_OF_HOSTS))
+		tidy_when_due(unit->name, job);
 	else if (!job->runs && ready_is_writable_here(unit))
 		finish_when_due(unit->name, job);
 }

@@ -4,6 +4,7 @@
 #include <errno.h>
 #include <string.h>
 
+#include "base/job/run.h"
 #include "base/text/shell.h"
 #include "vm/job/record.h"
 
@@ -50,6 +51,7 @@ enum ocf_code vm_heed_job(const struct vm *vm)
 				"domain %s is not started, because its %s is half done; to finish "
 				"it: %s",
 				vm->domain, vt_jobs[job->kind].noun, job->command);
+	vt_job_forget_stop(vm->unit);
 	if (vt_phase_has(job->phase, VT_PHASE_ENDS_AT_START))
 		job_record_remove(job->phase, vm->unit, vm->directory);
 	return OCF_SUCCESS;

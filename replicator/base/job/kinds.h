@@ -79,6 +79,7 @@ enum vt_job_trait {
 	VT_JOB_OF_HOSTS = 1 << 4,
 	VT_JOB_MUST_RUN = 1 << 5, /* it goes on if its record cannot be written */
 	VT_JOB_APART = 1 << 6,	  /* it neither minds nor ends the record of another job */
+	VT_JOB_EXACT = 1 << 7,	  /* only the same arguments finish it */
 };
 
 struct vt_job_row {
@@ -99,8 +100,10 @@ enum vt_job_phase {
 	VT_RESTART_STOPPING,
 	VT_RESTART_STARTING,
 	VT_MOVE_PULLING,
+	VT_SET_APPLYING,
 	VT_ADD_DISK_ADDING,
 	VT_IMPORT_DISK_COPYING,
+	VT_IMPORT_DISK_SWITCHING,
 	VT_REPAIR_DISKS_REPAIRING,
 	VT_SNAPSHOT_TAKING,
 	VT_MERGE_MERGING,
@@ -112,6 +115,7 @@ enum vt_job_phase {
 	VT_RESTORE_REFETCHING, /* the unit has a mixture of files from an earlier job */
 	VT_RESTORE_REPLACING,
 	VT_RESTORE_STARTING,
+	VT_RESTORE_NEW_FETCHING,
 	VT_RESTORE_NEW_PROTECTING,
 	VT_PROTECT_COPYING,
 	VT_PROTECT_SWITCHING, /* the original of the copied disk may be outdated */
@@ -133,7 +137,10 @@ enum vt_phase_trait {
 	VT_PHASE_HAS_FETCHED = 1 << 5,	   /* the files of a backup go with the record */
 	/* Constraints tie the VM to a host. They go with the record, which vmtwin ends at once. */
 	VT_PHASE_TIES_VM = 1 << 6,
-	VT_PHASE_COPIES_DISK = 1 << 7, /* only the record tells which image the VM has written to */
+	/* The record names a disk's copy, which goes with it unless the VM may have written to it.
+	 */
+	VT_PHASE_COPIES_DISK = 1 << 7,
+	VT_PHASE_ENDS_ALONE = 1 << 8, /* a host can finish its part while the other one is away */
 };
 
 struct vt_phase_row {

@@ -51,7 +51,7 @@ const char *vt_job_text(const struct vt_job *job, const char *unit, char out[VT_
 bool vt_job_same(const struct vt_job *a, const struct vt_job *b)
 {
 	return a->kind == b->kind && a->phase == b->phase && a->began == b->began &&
-	       a->runs == b->runs && strcmp(a->host, b->host) == 0 &&
+	       a->runs == b->runs && a->shared == b->shared && strcmp(a->host, b->host) == 0 &&
 	       strcmp(a->command, b->command) == 0;
 }
 
@@ -65,6 +65,7 @@ void vt_job_put(const struct vt_job *job, struct vt_kv *kv)
 	vt_kv_add(kv, "job-began", "%lld", (long long)job->began);
 	vt_kv_add(kv, "job-command", "%s", job->command);
 	vt_kv_add(kv, "job-runs", "%d", job->runs);
+	vt_kv_add(kv, "job-shared", "%d", job->shared);
 }
 
 static const char *value_of(const struct vt_kv *kv, const char *prefix, const char *key)
@@ -81,6 +82,7 @@ struct vt_job vt_job_take(const struct vt_kv *kv, const char *prefix)
 	job.phase = vt_job_phase_of(job.kind, value_of(kv, prefix, "job-phase"));
 	job.began = vt_kv_long(kv, VT_WORD("%sjob-began", prefix), 0);
 	job.runs = value_of(kv, prefix, "job-runs")[0] == '1';
+	job.shared = value_of(kv, prefix, "job-shared")[0] == '1';
 	vt_text_line(job.host, sizeof job.host, value_of(kv, prefix, "job-host"));
 	vt_text_line(job.command, sizeof job.command, value_of(kv, prefix, "job-command"));
 	return job;

@@ -19,6 +19,7 @@ struct vt_job {
 	int64_t began;		      /* seconds since 1970; 0 if release 0.5.0 has begun it */
 	char command[VT_JOB_COMMAND]; /* as it was typed; it also finishes the job */
 	bool runs;
+	bool shared; /* both hosts were given its record, so one alone has an outdated one */
 };
 
 /* Returns true if the job has a record, and nothing is at work on it. */

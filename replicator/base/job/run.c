@@ -114,3 +114,21 @@ struct vt_job_run vt_job_last_run(const char *unit)
 	vt_job_files_close(&files);
 	return run;
 }
+
+#define STOP_NOTE(unit) VT_WORD(VT_JOB_RUN_DIR "/%s.stopped", unit)
+
+void vt_job_note_stop(const char *unit)
+{
+	mkdir(VT_JOB_RUN_DIR, 0700);
+	mknod(STOP_NOTE(unit), S_IFREG | 0600, 0);
+}
+
+void vt_job_forget_stop(const char *unit)
+{
+	unlink(STOP_NOTE(unit));
+}
+
+bool vt_job_has_seen_stop(const char *unit)
+{
+	return access(STOP_NOTE(unit), F_OK) == 0;
+}

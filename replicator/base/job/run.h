@@ -42,4 +42,9 @@ struct vt_job_run vt_job_run_read(const struct vt_job_files *files);
 /* Returns the state of the unit's last job on this host. Its kind is VT_JOB_NONE without one. */
 struct vt_job_run vt_job_last_run(const char *unit);
 
+/* Notes on the VM's host that a person has stopped the VM, so that no job starts it again. */
+void vt_job_note_stop(const char *unit);
+void vt_job_forget_stop(const char *unit);
+bool vt_job_has_seen_stop(const char *unit);
+
 #endif

@@ -137,7 +137,8 @@ int claim_find(enum claim_kind kind, const char *unit, char holder[CLAIM_NAME_MA
 bool claim_is_of_job(const struct vt_job *job, const char *unit)
 {
 	char holder[CLAIM_NAME_MAX], *rest = holder;
-	if (vt_phase_has(job->phase, VT_PHASE_TIES_VM))
+	if (vt_jobs[job->kind].scope == VT_CLAIMS_NOTHING ||
+	    vt_phase_has(job->phase, VT_PHASE_TIES_VM))
 		return claim_find(CLAIM_OF_STEP, unit, holder) == 1;
 	return claim_find(CLAIM_OF_COMMAND, unit, holder) == 1 &&
 	       strcmp(strsep(&rest, " "), vt_jobs[job->kind].command) == 0;

@@ -95,12 +95,13 @@ static int stay_off(const struct job_errand *e)
 
 enum exit_code errand_stay_off(const struct job_errand *e)
 {
+	vt_job_note_stop(e->unit);
 	return in_child(e, stay_off, CHANGE_MS);
 }
 
 enum exit_code errand_show_last_job(const struct job_errand *e)
 {
 	const struct vt_job job = vt_job_last_run(e->unit).job;
-	fprintf(e->out, "%" PRId64 " %d\n", job.began, job.runs);
+	fprintf(e->out, "%" PRId64 " %d %s\n", job.began, job.runs, vt_jobs[job.kind].name);
 	return EX_DONE;
 }

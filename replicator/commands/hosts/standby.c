@@ -15,6 +15,7 @@
 #include "cluster/pacemaker/change.h"
 #include "vm/trial/record.h"
 #include "commands/job/gate.h"
+#include "monitoring/status/jobs.h"
 
 #define BOOT_MS (10 * 60 * 1000)
 #define QUIET_TRIALS_MS 3000 /* Trial starts that take longer are announced. */
@@ -79,6 +80,18 @@ static void print_live_move(struct standby *s, const struct status_unit *unit, c
 	s->shutdown_s = takes_s ? t->shutdown_s : s->shutdown_s;
 }
 
+/* What such a job has left in QEMU would turn the live move into a restart. */
+static enum exit_code check_no_half_done_job(const struct job *job, const struct status_unit *unit)
+{
+	char text[VT_JOB_TEXT];
+	const struct vt_job *earlier = status_job_of(unit);
+	if (!vt_job_is_interrupted(earlier) || !status_vm_is_up(unit) ||
+	    vt_gate_decide(VT_JOB_MOVE, earlier->phase, false) != VT_GATE_BARRED)
+		return EX_DONE;
+	return job_fail(job, "%s cannot move live: %s", unit->name,
+			vt_job_text(earlier, unit->name, text));
+}
+
 static enum exit_code choose_way(struct standby *s, struct mover *m, int i,
 				 const struct vt_unitconf *conf)
 {
@@ -97,6 +110,8 @@ static enum exit_code choose_way(struct standby *s, struct mover *m, int i,
 					.any_state = by_cluster};
 	if (unit && !job_may_move(unit, job->crm, &route, why))
 		return job_fail(job, "%s cannot leave: %s", conf->name, why);
+	if (unit && !m->restart && check_no_half_done_job(job, unit) != EX_DONE)
+		return EX_FAILED;
 	if (m->live && !can)
 		return job_fail(job, "%s cannot move live: %s", conf->name, obstacle);
 	if (m->live && by_cluster)

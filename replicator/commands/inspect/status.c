@@ -1,17 +1,22 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* vmtwin status: prints each unit's state on both hosts, in the usual terms of mirror clusters. */
 #include <errno.h>
+#include <glib.h>
 #include <stdbool.h>
 #include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
 #include <unistd.h>
 
 #include "commands/inspect/nagios.h"
+#include "cluster/errand/claim.h"
 #include "cluster/pacemaker/ask.h"
+#include "monitoring/status/jobs.h"
 #include "monitoring/status/sample.h"
 #include "commands/command.h"
 #include "monitoring/status/spares.h"
 #include "monitoring/status/versions.h"
+#include "vm/job/record.h"
 
 #define WATCH_S 2
 
@@ -32,24 +37,46 @@ static void show_without(struct status_sample *site, const char *unit, bool json
 
 static enum exit_code show(const char *unit, const struct status_list *list, bool json)
 {
-	if (unit[0] && list->count == 0)
+	if (unit[0] && list->count == 0) {
+		status_print_unitless_jobs(stderr, list);
 		return vt_error(EX_NO_ANSWER,
 				"no unit '%s' on this host; to list its units, run `vmtwin status`",
 				unit);
+	}
 	if (json)
 		status_print_json(stdout, list);
 	else if (list->count > 0)
 		status_print_table(stdout, list, isatty(STDOUT_FILENO));
 	else
 		puts("no units on this host; to make one, see `vmtwin protect --help`");
-	if (!json)
+	if (!json) {
+		status_print_unitless_jobs(stdout, list);
 		status_print_versions(stdout, list);
+	}
 	if (!json && !unit[0]) {
 		status_print_tiebreakers(stdout, list);
 		status_print_unprotected(stdout, list);
 	}
 	enum exit_code code = status_exit_code(list);
-	return code == EX_DONE && !unit[0] && status_lacks_spare(list) ? EX_ORANGE : code;
+	bool lacks = (!unit[0] && status_lacks_spare(list)) || status_has_unitless_half_done(list);
+	return code == EX_DONE && lacks ? EX_ORANGE : code;
+}
+
+/* Only root can read these records. */
+static void find_unitless_jobs(struct status_list *list, const char *unit)
+{
+	struct job_record record;
+	g_auto(GStrv) names = job_record_units();
+	list->unitless_count = 0;
+	for (char **name = names; *name && list->unitless_count < STATUS_UNITLESS_MAX; name++) {
+		if ((unit[0] && strcmp(*name, unit) != 0) || status_find(list, *name) ||
+		    !job_record_find(&record, *name, NULL))
+			continue;
+		struct status_unitless *to = &list->unitless[list->unitless_count++];
+		g_strlcpy(to->unit, *name, sizeof to->unit);
+		to->job = record.job;
+		to->job.runs = claim_is_of_job(&record.job, *name);
+	}
 }
 
 static enum exit_code show_status(const char *unit, bool json)
@@ -69,6 +96,7 @@ static enum exit_code show_status(const char *unit, bool json)
 	status_inspect_vms(&seen, crm);
 	free(crm);
 	status_inspect_watch(&seen);
+	find_unitless_jobs(&seen.list, unit);
 	return show(unit, &seen.list, json);
 }
 

@@ -10,6 +10,7 @@
 #include "base/os/dir.h"
 #include "base/text/place.h"
 #include "base/unit_paths.h"
+#include "cluster/pacemaker/change.h"
 #include "crm-config/site/change/apply.h"
 #include "crm-config/site/change/remove.h"
 #include "vm/unit/dirs.h"
@@ -125,4 +126,21 @@ enum exit_code job_leave_cluster(struct job *job, enum vt_job_phase phase)
 	if (job->vm.node[0] && job->vm.managed && job_start_or_stop_vm(job, JOB_OFF) != EX_DONE)
 		return EX_FAILED;
 	return job_remove(job, false);
+}
+
+enum exit_code job_return_to_cluster(struct job *job, bool starts)
+{
+	struct vt_fail fail = {0};
+	const char *clone = VT_WORD("%s-mirror-clone", job->unit);
+	job_begin_change(job);
+	if (job_add(job, job->unit, !starts) != EX_DONE)
+		return EX_FAILED;
+	int rc = 0;
+	for (int i = 0; i < 2 && rc == 0; i++)
+		rc = pacemaker_clear(clone, job->conf.hosts[i], &fail);
+	if (rc == 0)
+		rc = pacemaker_enable(clone, true, &fail);
+	if (rc == 0)
+		rc = pacemaker_enable(job->unit, starts, &fail);
+	return job_finish_cluster_change(job, rc, &fail);
 }

@@ -44,5 +44,7 @@ enum exit_code job_remove(struct job *job, bool dry_run);
  * says how to keep the VM. Returns an exit code.
  */
 enum exit_code job_leave_cluster(struct job *job, enum vt_job_phase phase);
+/* Takes that back, wherever it was interrupted. Returns an exit code. */
+enum exit_code job_return_to_cluster(struct job *job, bool starts);
 
 #endif

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "commands/job/copies.h"
 
+#include "monitoring/status/snapshots.h"
+#include "vm/snapshot/files.h"
+
 bool copies_try_read(struct job *job, const struct vt_unitconf *conf, struct copies *copies)
 {
 	const char *paths = VT_WORD("%s\n%s", conf->directory, conf->store);
@@ -30,4 +33,14 @@ enum exit_code copies_refuse_fork(const struct job *job)
 			"each host has writes that the other lacks. First decide which to keep: "
 			"run `%s` on the host whose writes are to be set aside",
 			VT_SHELL("vmtwin", "discard-fork", job->unit));
+}
+
+struct vt_snapshot copies_find_snapshot(const struct job *job)
+{
+	struct status_overview overview;
+	if (!job->primary[0] || job_is_at_primary(job))
+		return snapshot_of(&job->conf, VT_WORD("%s/data", job->conf.store));
+	job_refresh_status(job->unit, true);
+	const struct status_unit *unit = job_overview(&overview, job->unit);
+	return unit ? *status_snapshot_of(unit) : (struct vt_snapshot){.time = 0};
 }

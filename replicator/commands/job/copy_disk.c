@@ -13,6 +13,9 @@
 #include "base/text/shell.h"
 #include "base/text/xml.h"
 #include "vm/definition/definition.h"
+#include "vm/disks/restoring.h"
+#include "vm/files/file.h"
+#include "vm/inventory/records.h"
 #include "vm/running/domain.h"
 #include "vm/running/qemu_proc.h"
 #include "vm/unit/apparmor.h"
@@ -221,6 +224,61 @@ enum exit_code copy_disk_live(struct job *job, const struct copy_disk *copy)
 	}
 	job->changed = true;
 	return EX_DONE;
+}
+
+/* ---- what an interrupted import has left ----------------------------------------------------- */
+
+static bool has_layer(const struct def_vm *def, const char *path)
+{
+	for (const struct def_disk *disk = def->disks; disk; disk = disk->next)
+		for (const struct def_image *image = &disk->image; image; image = image->below)
+			if (strcmp(image->file, path) == 0)
+				return true;
+	return false;
+}
+
+/* Ends the block job that still makes the copy. Returns true if nothing uses the copy then. */
+static bool is_unused(const struct job *job, virDomainPtr dom, const struct job_record *record)
+{
+	DEF_AUTO struct def_vm before = def_query(dom, 0);
+	const struct def_disk *disk = def_disk(&before, record->disk);
+	if (disk && strcmp(disk->mirror.file, record->image) == 0 &&
+	    virDomainBlockJobAbort(dom, record->disk, 0) != 0)
+		return false;
+	DEF_AUTO struct def_vm live = def_query(dom, 0);
+	DEF_AUTO struct def_vm defined = def_query(dom, VIR_DOMAIN_XML_INACTIVE);
+	RECORDS_AUTO struct records *r =
+	    records_of_unit(&job->conf, job->conf.directory, job->conn);
+	return live.valid && defined.valid && !has_layer(&live, record->image) &&
+	       !has_layer(&defined, record->image) &&
+	       !inventory_disk_with(r->inventory, record->image);
+}
+
+static void set_aside(const struct job *job, const char *image)
+{
+	const char *unused = VT_WORD("%s/" VM_UNUSED_DIR, job->conf.directory);
+	const char *kept = VT_WORD("%s/%s", unused, vm_file_name(image));
+	bool moved = dir_make(unused, 0755) == 0 && dir_move(image, kept, false) == 0;
+	job_print(job,
+		  "an interrupted import has left %s, to which the VM may have written. Delete it "
+		  "when you are sure that nothing is missing",
+		  moved ? kept : image);
+}
+
+void copy_disk_give_up(const struct job *job, const struct job_record *record)
+{
+	if (!job->conn || !vt_path_inside(record->image, job->conf.directory) ||
+	    access(record->image, F_OK) != 0)
+		return;
+	virDomainPtr dom = virDomainLookupByName(job->conn, job->conf.domain);
+	if (!dom)
+		return;
+	bool goes = is_unused(job, dom, record);
+	virDomainFree(dom);
+	if (goes && record->job.phase == VT_IMPORT_DISK_SWITCHING)
+		set_aside(job, record->image);
+	else if (goes)
+		unlink(record->image);
 }
 
 /* ---- a disk that no running VM has ----------------------------------------------------------- */

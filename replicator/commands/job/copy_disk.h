@@ -48,6 +48,12 @@ enum exit_code copy_disk_live(struct job *job, const struct copy_disk *copy);
 int copy_disk_await(struct job *job, const struct copy_disk *c, struct vt_fail *why);
 
 /*
+ * Ends and deletes the copy that the record of an import names, unless the VM uses it. One to which
+ * the VM may have switched for a while is set aside.
+ */
+void copy_disk_give_up(const struct job *job, const struct job_record *record);
+
+/*
  * Copies a disk that no running VM uses, with qemu-img. The backing chain is always flattened. The
  * file copy->to appears only when it is complete. Returns an exit code, and has printed the error.
  */

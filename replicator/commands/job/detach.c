@@ -121,23 +121,28 @@ bool job_detach(const struct job *job, enum exit_code *code)
 
 /* ---- following it again ---------------------------------------------------------------------- */
 
-/* A job that runs is later than any that has ended. */
-static bool is_on_other_host(struct job *job, const char *unit)
+/* Its kind is VT_JOB_NONE if that host has had none, or does not say. */
+static struct vt_job last_on_other_host(struct job *job, const char *unit)
 {
-	int64_t began;
+	char kind[32];
 	int runs;
-	const struct vt_job here = vt_job_last_run(unit).job;
-	if (here.runs || job_is_relayed() || !job_ask_peer(job, "last-job", unit))
-		return false;
-	return sscanf(job->output, "%" SCNd64 " %d", &began, &runs) == 2 &&
-	       (runs || began > here.began);
+	struct vt_job last = {.kind = VT_JOB_NONE};
+	if (!job_is_relayed() && job_ask_peer(job, "last-job", unit) &&
+	    sscanf(job->output, "%" SCNd64 " %d %31s", &last.began, &runs, kind) == 3) {
+		last.kind = vt_job_kind_of(kind);
+		last.runs = runs;
+	}
+	return last;
 }
 
-enum exit_code job_follow(struct job *job, const char *unit)
+static enum exit_code follow_there(struct job *job, const char *unit)
+{
+	return job_relay_job(job, job->other, ARGV("follow", unit[0] ? unit : NULL));
+}
+
+static enum exit_code follow_here(struct job *job, const char *unit)
 {
 	struct following f = {.unit = unit};
-	if (is_on_other_host(job, unit))
-		return job_relay_job(job, job->other, ARGV("follow", unit[0] ? unit : NULL));
 	if (vt_job_files_open(&f.files, unit) < 0) {
 		job_print(job, "no job has run since this host was started");
 		return EX_DONE;
@@ -149,4 +154,30 @@ enum exit_code job_follow(struct job *job, const char *unit)
 	if (code < 0)
 		return report_killed(job, followed.command);
 	return (enum exit_code)code;
+}
+
+/* A job that runs is later than any that has ended. */
+enum exit_code job_follow(struct job *job, const char *unit)
+{
+	const struct vt_job here = vt_job_last_run(unit).job;
+	if (here.runs && !vt_job_has(here.kind, VT_JOB_APART))
+		return follow_here(job, unit);
+	const struct vt_job there = last_on_other_host(job, unit);
+	if (there.runs || (!here.runs && there.began > here.began))
+		return follow_there(job, unit);
+	return follow_here(job, unit);
+}
+
+bool job_join(struct job *job, enum exit_code *code)
+{
+	const struct vt_job here = vt_job_last_run(job->unit).job;
+	if (here.runs && here.kind == job->kind) {
+		*code = follow_here(job, job->unit);
+		return true;
+	}
+	const struct vt_job there = last_on_other_host(job, job->unit);
+	if (!there.runs || there.kind != job->kind)
+		return false;
+	*code = follow_there(job, job->unit);
+	return true;
 }

@@ -20,5 +20,7 @@ bool job_detach(const struct job *job, enum exit_code *code);
  * exit code. The unit "" stands for the site. Ctrl-C does not reach the job.
  */
 enum exit_code job_follow(struct job *job, const char *unit);
+/* Does the same if a job of this kind runs on job->unit. Returns false if none does. */
+bool job_join(struct job *job, enum exit_code *code);
 
 #endif

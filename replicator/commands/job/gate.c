@@ -5,7 +5,8 @@
 
 #include "commands/job/needs.h"
 #include "commands/job/phase.h"
-#include "vm/running/qemu_proc.h"
+
+#define JOIN_POLL_MS 200
 
 static bool automatic;
 
@@ -123,6 +124,15 @@ static bool runs_already(const struct job *job)
 	       is_claimed_by(job, VT_WORD("%s, on ", own_holder(job)));
 }
 
+/* A job that is still in the gate cannot be followed. If it is refused there, this one tries. */
+static bool join(struct job *job, enum exit_code *code)
+{
+	for (; runs_already(job); poll(NULL, 0, JOIN_POLL_MS))
+		if (job_join(job, code))
+			return true;
+	return false;
+}
+
 /* The lock of a job that queues is enough unless the same command runs on the other host. */
 static void wait_for_same_command(struct job *job)
 {
@@ -175,16 +185,6 @@ static enum exit_code take_turn(struct job *job)
 
 /* ---- the unit's record ----------------------------------------------------------------------- */
 
-/* Whatever its record says, a VM that runs may have new data. */
-static bool may_finish_by_itself(const struct job *job)
-{
-	const struct vt_job *earlier = &job->earlier.job;
-	if (job->verdict != VT_GATE_RESUMES || !vt_job_finishes_itself(earlier))
-		return false;
-	return !vt_phase_has(earlier->phase, VT_PHASE_BLOCKS_START) ||
-	       qemu_proc_find(job->conf.domain) == 0;
-}
-
 /* `stop` reads no record, because a disk that hangs must not hold it up. */
 static void read_record(struct job *job)
 {
@@ -206,7 +206,10 @@ static enum exit_code compare_with_record(struct job *job)
 	read_record(job);
 	earlier->runs = earlier->phase && !job->claimed && !job_is_unit_unclaimed(job->unit);
 	job->verdict = vt_gate_decide(job->kind, earlier->phase, earlier->runs);
-	if (automatic && !may_finish_by_itself(job))
+	if (job->verdict == VT_GATE_RESUMES && vt_job_has(job->kind, VT_JOB_EXACT) &&
+	    strcmp(job->earlier.words, job->record.words) != 0)
+		job->verdict = VT_GATE_BARRED;
+	if (automatic && (job->verdict != VT_GATE_RESUMES || !vt_job_finishes_itself(earlier)))
 		return job_fail(job, "it has no job that vmtwin may finish by itself");
 	/* The claim decides between jobs that run. */
 	if (job->verdict == VT_GATE_BARRED)
@@ -225,17 +228,19 @@ static enum exit_code check(struct job *job)
 		job_find_primary(job);
 	if (vt_jobs[job->kind].place == VT_AT_PRIMARY && !job_is_at_primary(job))
 		return job_fail(job, "the unit has moved meanwhile; try again");
-	if (compare_with_record(job) != EX_DONE)
+	if (compare_with_record(job) != EX_DONE || needs_check(job) != EX_DONE)
 		return EX_FAILED;
-	return needs_check(job);
+	if (automatic && vt_phase_has(job->earlier.job.phase, VT_PHASE_BLOCKS_START) &&
+	    job_vm_may_have_run(job))
+		return job_fail(job,
+				"its guest may have run since, so only a person finishes its job");
+	return EX_DONE;
 }
 
 bool gate_pass(struct job *job, enum exit_code *code)
 {
-	if (runs_already(job)) {
-		*code = job_follow(job, job->unit);
+	if (join(job, code))
 		return false;
-	}
 	*code = take_turn(job);
 	if (*code == EX_DONE && job->confirmed)
 		job_refresh(job); /* a person may have taken long to answer */
@@ -243,6 +248,8 @@ bool gate_pass(struct job *job, enum exit_code *code)
 		*code = check(job);
 	if (*code != EX_DONE || job->dry_run)
 		return *code == EX_DONE;
+	if (job->claimed && !automatic)
+		vt_job_forget_stop(job->unit);
 	job_prepare_record(job);
 	job->passed = true;
 	detached_publish(job);
@@ -294,6 +301,8 @@ enum exit_code gate_close(struct job *job, enum exit_code code)
 	detached_end(code);
 	if (job_is_detached() && job->unit[0])
 		job_refresh_status(job->unit, job->awaits_status);
+	if (job_is_cancelled() && code != EX_DONE)
+		job_end_by_interrupt("no VM was changed");
 	return job_end(job, code);
 }
 

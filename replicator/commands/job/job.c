@@ -22,10 +22,14 @@
 #define LINE_MAX_BYTES 8192
 #define STARTING_POLLS 60
 
+static volatile sig_atomic_t cancelled;
+
 enum exit_code job_fail(const struct job *job, const char *fmt, ...)
 {
 	char why[LINE_MAX_BYTES];
 	va_list ap;
+	if (cancelled)
+		return EX_FAILED; /* the step has failed only for that reason */
 	va_start(ap, fmt);
 	vt_vmessage(why, sizeof why, fmt, ap);
 	va_end(ap);
@@ -93,6 +97,25 @@ void job_set_interrupt_message(const char *text)
 	if_interrupted = text;
 	signal(SIGINT, on_interrupt);
 	detached_allow_cancel(true);
+}
+
+static void on_cancel(int signal_number)
+{
+	(void)signal_number;
+	cancelled = 1;
+	signal(SIGTERM, SIG_IGN);
+	kill(-getpid(), SIGTERM); /* a detached job leads its process group */
+	signal(SIGTERM, SIG_DFL);
+}
+
+void job_cancel_by_failure(void)
+{
+	signal(SIGINT, on_cancel);
+}
+
+bool job_is_cancelled(void)
+{
+	return cancelled;
 }
 
 /* ---- the cluster ----------------------------------------------------------------------------- */
@@ -170,10 +193,12 @@ enum exit_code job_begin(struct job *job)
 	return EX_DONE;
 }
 
+/* The file has its holder's command. */
+#define LOCK_PATH(unit) VT_WORD(VT_RUN_DIR "/%s.job", (unit) ? (unit) : "")
+
 enum job_lock_result job_try_lock(struct job *job, const char *unit)
 {
-	char path[sizeof VT_RUN_DIR + VT_UNIT_NAME_MAX + 16];
-	snprintf(path, sizeof path, VT_RUN_DIR "/%s.job", unit ? unit : "");
+	const char *path = LOCK_PATH(unit);
 	int fd = vt_try_lock_file(path);
 	if (fd == -EWOULDBLOCK)
 		return JOB_LOCK_BUSY;
@@ -182,6 +207,8 @@ enum job_lock_result job_try_lock(struct job *job, const char *unit)
 		return JOB_LOCK_FAILED;
 	}
 	job->lock = fd;
+	if (ftruncate(fd, 0) == 0)
+		dprintf(fd, "%s", job->record.job.command);
 	return JOB_LOCK_TAKEN;
 }
 
@@ -190,8 +217,11 @@ enum exit_code job_lock(struct job *job, const char *unit)
 	enum job_lock_result lock = job_try_lock(job, unit);
 	if (lock != JOB_LOCK_BUSY)
 		return lock == JOB_LOCK_TAKEN ? EX_DONE : EX_FAILED;
-	job_print(job, "waiting for another vmtwin command on %s to end, for at most %d minutes",
-		  job->self, JOB_GUEST_MS / 60000);
+	g_autofree char *holder = NULL;
+	g_file_get_contents(LOCK_PATH(unit), &holder, NULL, NULL);
+	job_print(job, "waiting for another vmtwin command on %s to end, for at most %d minutes%s",
+		  job->self, JOB_GUEST_MS / 60000,
+		  holder && holder[0] ? VT_WORD(": %s", holder) : "");
 	uint64_t end_ns = vt_boottime_in_ms(JOB_GUEST_MS);
 	lock = job_try_lock(job, unit);
 	while (lock == JOB_LOCK_BUSY) {

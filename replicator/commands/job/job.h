@@ -124,7 +124,13 @@ enum exit_code job_fail(const struct job *job, const char *fmt, ...)
 enum exit_code job_finish_cluster_change(struct job *job, int rc, const struct vt_fail *fail);
 /* Sets the message that Ctrl-C prints before it ends the process. The text is not copied. */
 void job_set_interrupt_message(const char *text);
-/* Prints such a message, unless it is NULL, and ends the process as Ctrl-C does. */
+/*
+ * Makes Ctrl-C end the job's programs instead, so that it fails and removes what it has made. That
+ * lasts until its next phase, which a cancelled job does not enter.
+ */
+void job_cancel_by_failure(void);
+bool job_is_cancelled(void);
+/* Prints a message about Ctrl-C, unless it is NULL, and ends the process as Ctrl-C does. */
 _Noreturn void job_end_by_interrupt(const char *text);
 /*
  * Records that changes begin: a later failure reports the job as half done. Ctrl-C no longer ends a
@@ -269,6 +275,10 @@ void job_bar_end(struct job_bar *bar);
  * an exit code.
  */
 enum exit_code job_start_or_stop_vm(struct job *job, enum job_goal goal);
+/* Starts the VM that this job has stopped, unless `vmtwin stop` was typed meanwhile. */
+enum exit_code job_start_unless_stopped(struct job *job);
+/* Returns true unless it is certain that the guest has written nothing since the job's record. */
+bool job_vm_may_have_run(const struct job *job);
 
 /*
  * Enters a phase in which the VM's files are replaced, once the VM is off. Returns an exit code: a

@@ -6,13 +6,21 @@
 #include "base/os/dir.h"
 #include "base/version.h"
 #include "commands/job/copies.h"
+#include "commands/job/gate.h"
 #include "commands/job/may_stop.h"
+#include "commands/job/phase.h"
 #include "vm/running/connect.h"
 #include "vm/running/only_copy.h"
 
 static bool needs(const struct job *job, enum vt_job_need need)
 {
-	return (vt_jobs[job->kind].needs & need) != 0;
+	unsigned all = vt_jobs[job->kind].needs;
+	/* Release 0.5.0 neither ends a record nor knows that a stop has overruled one. */
+	if (gate_is_automatic())
+		all |= VT_NEEDS_RELEASE;
+	if (vt_phase_has(job_resumed_phase(job), VT_PHASE_ENDS_ALONE))
+		all &= ~(unsigned)(VT_NEEDS_PEER | VT_NEEDS_NO_FORK);
+	return (all & need) != 0;
 }
 
 enum exit_code needs_find_unit(struct job *job)

@@ -35,13 +35,18 @@ static enum exit_code inspect_host(struct deletion *d, const char *host)
 	return EX_DONE;
 }
 
+static bool gives_up_restore(const struct job *job)
+{
+	return job->earlier.job.phase == VT_RESTORE_NEW_FETCHING;
+}
+
 static enum exit_code find_hosts(struct deletion *d)
 {
 	struct job *job = &d->job;
 	const char *other = job_other_node(job);
 	if ((other && inspect_host(d, other) != EX_DONE) || inspect_host(d, job->self) != EX_DONE)
 		return EX_FAILED;
-	if (d->hosts == 0 && job->verdict == VT_GATE_FREE)
+	if (d->hosts == 0 && job->verdict != VT_GATE_RESUMES && !gives_up_restore(job))
 		return vt_error(EX_NO_ANSWER,
 				"no unit '%s' on either host; `vmtwin status` lists the units",
 				job->subject);
@@ -82,6 +87,11 @@ static enum exit_code delete_unit(void *ctx)
 	struct job *job = &d->job;
 	if (job->dry_run) {
 		puts("nothing was changed (--dry-run)");
+		return EX_DONE;
+	}
+	if (d->hosts == 0 && gives_up_restore(job)) {
+		job_end_earlier(job);
+		job_print(job, "what its interrupted restore had fetched is deleted");
 		return EX_DONE;
 	}
 	if (job_has_mirror(job, job->unit, &(bool){false}) &&

@@ -25,7 +25,6 @@
 #include "commands/job/rules.h"
 #include "vm/trial/record.h"
 #include "vm/unit/dirs.h"
-#include "cluster/pacemaker/change.h"
 #include "commands/job/copies.h"
 #include "commands/job/gate.h"
 #include "commands/job/phase.h"
@@ -414,25 +413,6 @@ bool protect_find_hosts(struct protect *p)
 	return true;
 }
 
-/* Takes back an unprotect or delete that was interrupted while it stopped the unit. */
-static enum exit_code bring_back(struct protect *p)
-{
-	struct job *job = &p->job;
-	struct vt_fail fail = {0};
-	const char *clone = VT_WORD("%s-mirror-clone", p->unit);
-	job_begin_change(job);
-	if (job_add(job, p->unit, !job->earlier.starts) != EX_DONE)
-		return EX_FAILED;
-	int rc = pacemaker_clear(clone, job->self, &fail);
-	if (rc == 0)
-		rc = pacemaker_clear(clone, p->peer, &fail);
-	if (rc == 0)
-		rc = pacemaker_enable(clone, true, &fail);
-	if (rc == 0)
-		rc = pacemaker_enable(p->unit, job->earlier.starts, &fail);
-	return job_finish_cluster_change(job, rc, &fail);
-}
-
 static enum exit_code take_step(struct protect *p, bool exists)
 {
 	struct job *job = &p->job;
@@ -465,6 +445,12 @@ static enum exit_code take_step(struct protect *p, bool exists)
 	case PROTECT_RELAY:
 		return relay(p, p->peer);
 	case PROTECT_NOWHERE:
+		/* A person has removed the VM of an interrupted job, so nothing is left to finish.
+		 */
+		if (!exists && job->passed && job->kind == VT_JOB_PROTECT &&
+		    (job->verdict == VT_GATE_REPLACES ||
+		     strcmp(job->earlier.words, job->record.words) == 0))
+			job_end_record(job, EX_DONE);
 		break;
 	}
 	return job_fail(job, "neither host has %s",
@@ -496,7 +482,7 @@ static enum exit_code protect(struct protect *p)
 	if (!protect_find_hosts(p))
 		return job_fail(job, "name the other host with --to HOST");
 	if (exists && !p->dry_run && vt_phases[job->earlier.job.phase].undo == job->kind)
-		return bring_back(p);
+		return job_return_to_cluster(job, job->earlier.starts);
 	return take_step(p, exists);
 }
 
@@ -547,6 +533,10 @@ static enum exit_code protect_in_turn(struct protect *p)
 		code = job_lock(job, NULL);
 		if (code == EX_DONE)
 			code = protect(p);
+		/* The guest may run from now on, and the record's command would replace its data.
+		 */
+		if (code == EX_DONE && !p->stays_off)
+			job_end_record(job, code);
 		job_unlock(job);
 		return code;
 	}

@@ -10,7 +10,6 @@
 #include "commands/job/rules.h"
 #include "vm/inventory/next_start.h"
 #include "vm/running/domain.h"
-#include "vm/snapshot/files.h"
 
 struct side {
 	const char *host;
@@ -79,7 +78,7 @@ static bool is_in_cluster(const struct job *job)
 /* Without its unit the snapshot could be neither used nor deleted, nor follow a new name. */
 static enum exit_code check_no_snapshot(struct unprotect *u, const struct vt_unitconf *conf)
 {
-	if (!snapshot_of(conf, VT_WORD("%s/data", conf->store)).time)
+	if (!copies_find_snapshot(&u->job).time)
 		return EX_DONE;
 	return job_fail(&u->job,
 			"it has a snapshot, which libvirt does not know: a definition from before "
@@ -201,10 +200,32 @@ static enum exit_code release(struct unprotect *u, bool is_decided)
 	return end_unit(u, &u->here);
 }
 
+/* The other host has its own record, which tells what is left to do when it returns. */
+static enum exit_code finish_alone(struct unprotect *u)
+{
+	struct job *job = &u->job;
+	if (inspect_host(u, &u->here, job->self) != EX_DONE)
+		return EX_FAILED;
+	if (u->here.has_unit && strcmp(job->earlier.keeper, job->self) != 0)
+		return job_fail(
+		    job,
+		    "it was to stay on %s, which is not in the cluster; switch that host "
+		    "on. If it is lost, run `%s`, which keeps this host's files, and then "
+		    "this command again",
+		    job->other, VT_SHELL("vmtwin", "release", job->unit, "--force"));
+	if (u->here.has_unit && !job->dry_run && give_back(u, &u->here) != EX_DONE)
+		return EX_FAILED;
+	job_print(job, "when %s returns, run this command there too", job->other);
+	return EX_DONE;
+}
+
 static enum exit_code unprotect(void *ctx)
 {
 	struct unprotect *u = ctx;
 	struct job *job = &u->job;
+	if (job_resumed_phase(job) == VT_UNPROTECT_RELEASING && job_other_node(job) &&
+	    !job_is_online(job, job->other))
+		return finish_alone(u);
 	enum exit_code code = inspect_both_hosts(u);
 	if (code != EX_DONE)
 		return code;

@@ -8,6 +8,7 @@
 #include <unistd.h>
 
 #include "commands/run/disks.h"
+#include "commands/job/gate.h"
 #include "commands/job/room.h"
 #include "commands/job/rules.h"
 #include "vm/definition/tuning.h"
@@ -156,9 +157,11 @@ static bool is_untouched(const char *path, unsigned long long mib)
  */
 static const char *find_earlier(const struct disks *d)
 {
+	const char *made = gate_is_automatic() ? d->job.earlier.image : "";
 	for (const struct def_disk *disk = d->defined.disks; disk; disk = disk->next)
 		if (add_disk_has_made(&d->job.conf, disk->image.file) &&
-		    is_untouched(disk->image.file, d->size_mib))
+		    (strcmp(disk->image.file, made) == 0 ||
+		     is_untouched(disk->image.file, d->size_mib)))
 			return disk->target;
 	return NULL;
 }

@@ -1,6 +1,17 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* vmtwin finish, by which vmtwin-ready has an interrupted job go on that needs no decision. */
 #include "commands/job/gate.h"
+#include "commands/job/phase.h"
+
+/* Reading it removes this host's record if the other host has ended its job. */
+static enum exit_code compare_with_other_host(const struct vt_call *call)
+{
+	struct job job = {.cmd = call->cmd, .subject = call->unit, .unit = call->unit};
+	enum exit_code code = job_begin_without_cluster(&job);
+	if (code == EX_DONE && job_refresh(&job))
+		job_read_earlier(&job);
+	return job_end(&job, code);
+}
 
 enum exit_code finish_command(const struct vt_call *call)
 {
@@ -9,6 +20,9 @@ enum exit_code finish_command(const struct vt_call *call)
 	if (vt_unitconf_load(&conf, VT_UNIT_DIR, call->unit, NULL) < 0 ||
 	    !job_record_find(&record, conf.name, VT_WORD("%s/data", conf.store)))
 		return EX_DONE;
+	if (vt_job_has(record.job.kind, VT_JOB_OF_HOSTS) &&
+	    !vt_phase_has(record.job.phase, VT_PHASE_TIES_VM))
+		return compare_with_other_host(call);
 	const struct vt_job_row *row = &vt_jobs[record.job.kind];
 	g_autofree char *lines = g_strconcat("vmtwin\n", record.words, NULL);
 	g_auto(GStrv) words = g_strsplit(lines, "\n", -1);

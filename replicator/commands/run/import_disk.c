@@ -73,6 +73,12 @@ static void find_defined_target(const struct disks *d, char target[TARGET_MAX])
 	snprintf(target, TARGET_MAX, "%s", found ? found : d->argument);
 }
 
+static int record_switch(struct job *job, const struct copy_disk *copy, struct vt_fail *why)
+{
+	(void)copy;
+	return job_try_phase(job, VT_IMPORT_DISK_SWITCHING, why);
+}
+
 /* `live` is true if the guest uses the disk now, and false if it gets it at its next start. */
 static enum exit_code copy_in(struct disks *d, struct import_disk *disk, bool live, bool shallow)
 {
@@ -84,13 +90,15 @@ static enum exit_code copy_in(struct disks *d, struct import_disk *disk, bool li
 				       .to = disk->copy,
 				       .format = disk->format,
 				       .shallow = shallow,
-				       .begun = live && disk->copy[0]};
+				       .begun = live && disk->copy[0],
+				       .before_switch = record_switch};
 	struct vt_fail fail = {0};
 	if (live && vm_check_no_dirty_layer(d->job.conf.name, d->job.conf.domain,
 					    disks_walk(d, &d->live).where, &fail) < 0)
 		return job_fail(&d->job, "%s", fail.text);
 	if (!copy.begun) {
 		char what[80];
+		copy_disk_give_up(&d->job, &d->job.record); /* of an interrupted run */
 		uint64_t bytes = copy_disk_bytes(&d->job, &copy, live);
 		snprintf(what, sizeof what, "disk %s", disk->target);
 		if (room_check(&d->job, &(struct room_need){&d->job.conf, what, bytes, bytes}) !=
@@ -98,6 +106,8 @@ static enum exit_code copy_in(struct disks *d, struct import_disk *disk, bool li
 		    disks_new_path(d, slash ? slash + 1 : disk->target, disk->copy) != EX_DONE)
 			return EX_FAILED;
 	}
+	g_strlcpy(d->job.record.image, disk->copy, sizeof d->job.record.image);
+	g_strlcpy(d->job.record.disk, disk->target, sizeof d->job.record.disk);
 	if (job_phase(&d->job, VT_IMPORT_DISK_COPYING) != EX_DONE)
 		return EX_FAILED;
 	d->job.changed = false; /* a copy that fails is removed */

@@ -68,7 +68,7 @@ static enum exit_code repair_between_stop_and_start(struct disks *d)
 	    job_start_or_stop_vm(job, JOB_OFF) != EX_DONE)
 		return EX_FAILED;
 	enum exit_code repaired = repair_all(d);
-	if (job_start_or_stop_vm(job, JOB_RUNS) != EX_DONE)
+	if (job_start_unless_stopped(job) != EX_DONE)
 		return EX_FAILED;
 	return repaired;
 }

@@ -17,6 +17,7 @@
 #include "commands/job/may_stop.h"
 #include "commands/job/rules.h"
 #include "commands/job/gate.h"
+#include "commands/job/phase.h"
 
 #define SETTINGS_MAX 58 /* so that they can be relayed */
 
@@ -174,7 +175,8 @@ static enum exit_code set(struct set *s)
 		fputs(job->output, stdout);
 		return EX_DONE;
 	}
-	job_begin_change(job);
+	claim_mark_step(&job->claim, unit, "a change of its settings");
+	job_phase(job, VT_SET_APPLYING);
 	for (int i = 0; i < 2 && code == EX_DONE; i++)
 		code = job_errand(job, ERRAND(s->hosts[i], "set", unit, NULL, s->changes));
 	if (code == EX_DONE)

@@ -3,13 +3,19 @@
  * vmtwin start, stop and restart: they do what `pcs resource enable` and `disable` do, and wait for
  * the result.
  */
+#include "commands/job/configure.h"
 #include "commands/job/gate.h"
 #include "commands/job/phase.h"
 
 #define STAY_OFF_MS 2000
 
-static enum exit_code start(void *job)
+static enum exit_code start(void *ctx)
 {
+	struct job *job = ctx;
+	if (job->verdict == VT_GATE_REPLACES &&
+	    vt_phases[job->earlier.job.phase].undo == VT_JOB_PROTECT &&
+	    job_return_to_cluster(job, true) != EX_DONE)
+		return EX_FAILED;
 	job_end_earlier(job);
 	job_set_interrupt_message("the cluster goes on starting the VM");
 	return job_start_or_stop_vm(job, JOB_RUNS);
@@ -29,13 +35,15 @@ static enum exit_code stop(void *ctx)
 static enum exit_code restart(void *ctx)
 {
 	struct job *job = ctx;
+	if (gate_is_automatic() && !job->vm.disabled)
+		return EX_DONE; /* nobody waits for a restart that has not stopped the VM */
 	if (job_resumed_phase(job) != VT_RESTART_STARTING || job->vm.node[0]) {
 		job_phase(job, VT_RESTART_STOPPING);
 		if (job_start_or_stop_vm(job, JOB_OFF) != EX_DONE)
 			return EX_FAILED;
 	}
 	job_phase(job, VT_RESTART_STARTING);
-	return job_start_or_stop_vm(job, JOB_RUNS);
+	return job_start_unless_stopped(job);
 }
 
 static enum exit_code run(const struct vt_call *call, enum vt_job_kind kind,

@@ -9,6 +9,7 @@
 
 #include "base/report/unit_log.h"
 #include "base/unit_paths.h"
+#include "commands/job/gate.h"
 #include "commands/job/room.h"
 #include "commands/snapshot/snapshot.h"
 #include "vm/disks/dependents.h"
@@ -261,6 +262,10 @@ enum exit_code snapshot_delete(struct disks *d)
 		job_print(&d->job, "has no snapshot");
 		return EX_DONE;
 	}
+	/* A host with release 0.5.0 may have finished the deletion, and made another snapshot. */
+	if (gate_is_automatic() && snapshot.time && snapshot.time != d->job.earlier.snapshot)
+		return EX_DONE;
+	d->job.record.snapshot = snapshot.time;
 	if (snapshot_merge(d, VT_MERGE_MERGING) != EX_DONE)
 		return EX_FAILED;
 	vt_unit_log_add_unless_repeated(VT_UNIT_LOG(d->job.conf.name), "the snapshot is deleted");

@@ -6,11 +6,11 @@
 #include "base/unit_paths.h"
 #include "cluster/pacemaker/change.h"
 #include "commands/job/ask.h"
+#include "commands/job/copies.h"
 #include "commands/job/gate.h"
 #include "commands/job/may_stop.h"
 #include "commands/job/room.h"
 #include "commands/snapshot/snapshot.h"
-#include "monitoring/status/snapshots.h"
 #include "vm/disks/dependents.h"
 #include "vm/inventory/edits.h"
 #include "vm/running/domain.h"
@@ -27,21 +27,10 @@ struct revert {
 
 /* ---- what there is --------------------------------------------------------------------------- */
 
-/* This host's copy may be outdated. */
-static struct vt_snapshot find_snapshot(const struct job *job)
-{
-	struct status_overview overview;
-	if (job_is_at_primary(job))
-		return snapshot_of(&job->conf, VT_WORD("%s/data", job->conf.store));
-	job_refresh_status(job->unit, true);
-	const struct status_unit *unit = job_overview(&overview, job->unit);
-	return unit ? *status_snapshot_of(unit) : (struct vt_snapshot){.time = 0};
-}
-
 static enum exit_code need_snapshot(struct revert *r)
 {
 	const struct job *job = &r->job;
-	r->snapshot = find_snapshot(job);
+	r->snapshot = copies_find_snapshot(job);
 	if (r->snapshot.unfinished)
 		return job_fail(job,
 				"its snapshot is half made or half deleted, so there is no way "

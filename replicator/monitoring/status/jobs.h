@@ -7,9 +7,14 @@
 
 /* Returns the unit's job, from the host that knows best. Its kind is VT_JOB_NONE without one. */
 const struct vt_job *status_job_of(const struct status_unit *unit);
-/* Prints a line for each unit that has a job. */
+/* Returns true if a job in list->unitless is half done. */
+bool status_has_unitless_half_done(const struct status_list *list);
+
+/* These print a line for each job. */
 void status_print_jobs(FILE *out, const struct status_list *list);
-/* Adds the key "job" to a unit's JSON, if it has one. */
+void status_print_unitless_jobs(FILE *out, const struct status_list *list);
+/* These add the key "job" to a unit's JSON, and "jobs" to the document, if there is any. */
 void status_json_job(struct json_object *to, const struct status_unit *unit);
+void status_json_unitless_jobs(struct json_object *document, const struct status_list *list);
 
 #endif

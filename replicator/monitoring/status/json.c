@@ -213,6 +213,7 @@ struct json_object *status_json(const struct status_list *list)
 		status_json_disk(to, &list->host[i].disk);
 	}
 	add_update(document, &list->update);
+	status_json_unitless_jobs(document, list);
 	status_json_spares(document, list);
 	add_facts(document, list->facts);
 	return document;

@@ -102,6 +102,8 @@ struct status_disk {
 	char text[700], command[320]; /* "": nothing is wrong */
 };
 
+#define STATUS_UNITLESS_MAX 8
+
 struct status_list {
 	struct {
 		const char *name; /* "": there is no unit to name it */
@@ -111,6 +113,12 @@ struct status_list {
 		struct status_disk disk;
 	} host[2]; /* this one, the other one */
 	struct vt_update update;
+	/* Jobs that have not made their unit on this host yet, or have removed it. */
+	struct status_unitless {
+		char unit[VT_UNIT_NAME_MAX + 1];
+		struct vt_job job;
+	} unitless[STATUS_UNITLESS_MAX];
+	unsigned unitless_count;
 	const struct vt_kv *facts; /* the first page: what concerns no unit is taken from it */
 	bool joined; /* vmtwind is in the cluster; else it takes the other host for gone */
 	unsigned count;

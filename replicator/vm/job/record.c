@@ -62,6 +62,9 @@ char *job_record_encode(const struct job_record *record)
 	put_text(json, "host", record->job.host);
 	vt_json_number(json, "began", (uint64_t)record->job.began);
 	vt_json_bool(json, "starts", record->starts);
+	vt_json_bool(json, "shared", record->job.shared);
+	if (record->snapshot)
+		vt_json_number(json, "snapshot", (uint64_t)record->snapshot);
 	put_text(json, "image", record->image);
 	put_text(json, "uuid", record->uuid);
 	put_text(json, "disk", record->disk);
@@ -94,6 +97,8 @@ static void take_members(struct job_record *record, const struct json_object *js
 	record->job.began = get_time(json, "began");
 	GET_TEXT(record->words, json, "arguments");
 	record->starts = vt_json_get_bool(json, "starts");
+	record->job.shared = vt_json_get_bool(json, "shared");
+	record->snapshot = get_time(json, "snapshot");
 	GET_TEXT(record->image, json, "image");
 	GET_TEXT(record->uuid, json, "uuid");
 	GET_TEXT(record->disk, json, "disk");
@@ -144,16 +149,30 @@ bool job_record_read(struct job_record *record, const char *unit, const char *fi
 
 bool job_record_find(struct job_record *record, const char *unit, const char *files)
 {
-	return read_file(record, VT_WORD(JOB_RECORDS_DIR "/%s.json", unit)) ||
-	       (files && job_record_read(record, unit, files));
+	struct job_record inside;
+	read_file(record, VT_WORD(JOB_RECORDS_DIR "/%s.json", unit));
+	if (files && !vt_phases[record->job.phase].bars && job_record_read(&inside, unit, files))
+		*record = inside;
+	return record->job.phase != VT_PHASE_NONE;
+}
+
+char **job_record_units(void)
+{
+	g_autoptr(GStrvBuilder) units = g_strv_builder_new();
+	g_autoptr(GDir) dir = g_dir_open(JOB_RECORDS_DIR, 0, NULL);
+	for (const char *name; dir && (name = g_dir_read_name(dir));)
+		if (g_str_has_suffix(name, ".json"))
+			g_strv_builder_add(units,
+					   VT_WORD("%.*s", (int)(strlen(name) - strlen(".json")),
+						   name));
+	return g_strv_builder_end(units);
 }
 
 bool job_record_find_copy(struct job_record *record, const char *uuid)
 {
-	g_autoptr(GDir) dir = g_dir_open(JOB_RECORDS_DIR, 0, NULL);
-	for (const char *name; dir && (name = g_dir_read_name(dir));)
-		if (g_str_has_suffix(name, ".json") &&
-		    read_file(record, VT_WORD(JOB_RECORDS_DIR "/%s", name)) &&
+	g_auto(GStrv) units = job_record_units();
+	for (char **unit = units; *unit; unit++)
+		if (job_record_find(record, *unit, NULL) &&
 		    vt_phase_has(record->job.phase, VT_PHASE_COPIES_DISK) &&
 		    strcmp(record->uuid, uuid) == 0)
 			return true;
@@ -182,10 +201,21 @@ int job_record_discard(const char *files)
 	return dir_unlink(files, JOB_RECORD);
 }
 
+/* Removes what this host has fetched for a new unit, unless the host `next` goes on with it. */
+static void remove_fetched(const char *unit, const char *next)
+{
+	struct job_record own;
+	if (job_record_find(&own, unit, NULL) &&
+	    vt_phase_has(own.job.phase, VT_PHASE_HAS_FETCHED) && strcmp(own.job.host, next) != 0 &&
+	    g_str_has_suffix(own.image, VT_WORD("/" JOB_FETCH_DIR, unit)))
+		dir_remove_tree(own.image, NULL);
+}
+
 int job_record_write(const struct job_record *record, const char *unit, const char *files)
 {
 	g_autofree char *text = job_record_encode(record);
 	if (vt_job_has(record->job.kind, VT_JOB_OF_HOSTS)) {
+		remove_fetched(unit, record->job.host);
 		vt_events_dir_make();
 		dir_make(JOB_RECORDS_DIR, 0700);
 		return vt_put_file(JOB_RECORDS_DIR, VT_WORD("%s.json", unit), text, 0600);
@@ -199,8 +229,10 @@ int job_record_write(const struct job_record *record, const char *unit, const ch
 int job_record_remove(enum vt_job_phase phase, const char *unit, const char *files)
 {
 	int rc = 0;
-	if (vt_job_has(vt_phases[phase].kind, VT_JOB_OF_HOSTS))
+	if (vt_job_has(vt_phases[phase].kind, VT_JOB_OF_HOSTS)) {
+		remove_fetched(unit, "");
 		return dir_unlink(JOB_RECORDS_DIR, VT_WORD("%s.json", unit));
+	}
 	const char *fetched = VT_WORD("%s/" VM_RESTORE_WORK, files);
 	if (vt_phase_has(phase, VT_PHASE_HAS_FETCHED) && access(fetched, F_OK) == 0)
 		rc = dir_remove_tree(fetched, NULL);

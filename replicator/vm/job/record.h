@@ -17,13 +17,15 @@
 #define JOB_RECORD ".job.json"
 #define JOB_RECORDS_DIR VT_EVENTS_DIR "/jobs" /* UNIT.json, for a job with VT_JOB_OF_HOSTS */
 #define JOB_WORDS 4096
+#define JOB_FETCH_DIR ".vmtwin-restoring-%s" /* beside the directory of a new unit of that name */
 
 struct job_record {
 	struct vt_job job;		   /* its phase is VT_PHASE_NONE if there is no record */
 	char words[JOB_WORDS];		   /* the arguments of vmtwin, one on each line */
 	bool starts;			   /* the VM is to run afterwards */
-	char image[VT_PATH_MAX];	   /* that add-disk or protect makes */
+	char image[VT_PATH_MAX];	   /* the file or directory that the job makes */
 	char uuid[VT_UUID_TEXT], disk[64]; /* the VM and its disk of which that is a copy */
+	int64_t snapshot;		   /* the time of the one that is deleted */
 	struct job_tie {
 		char host[VT_HOST_NAME_MAX + 1];
 		char resource[256]; /* of the VM, if not only its mirror is tied */
@@ -47,8 +49,13 @@ bool job_record_decode(struct job_record *record, const char *text);
 
 /* Reads the record among the unit's files. Returns true if there is one; else it is all zeros. */
 bool job_record_read(struct job_record *record, const char *unit, const char *files);
-/* Does the same for this host's own record of the unit, and then for `files`, unless it is NULL. */
+/*
+ * Does the same for this host's own record of the unit, and for `files`, unless it is NULL. If
+ * there are two, this host's counts only if it bars other jobs.
+ */
 bool job_record_find(struct job_record *record, const char *unit, const char *files);
+/* Returns the units of which this host keeps a record. The caller frees them with g_strfreev(). */
+char **job_record_units(void);
 /*
  * Finds this host's record of a copy that protect makes of a disk of the VM `uuid`, whichever name
  * its unit was to get. Returns true if there is one.

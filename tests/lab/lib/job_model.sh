@@ -180,6 +180,7 @@ advice() {
 	local host
 	for host in host1 host2; do job "$host" status --json 2>/dev/null; done | jq -rs '
 		[(.[].units[] | select(.job.state == "interrupted" and .job.phase != "pulling") | "\(.hosts[0].host) \(.job.command)"),
+		 (.[].jobs[]? | select(.job.state == "interrupted" and .unit != "vm1") | "host1 \(.job.command)"),
 		 (.[].units[] | select(.unit == "vm1" and .job == null and .health.command) | "\(.health.host // .hosts[0].host) \(.health.command)")][0] // empty'
 }
 is_at_rest() { [ -z "$(advice)" ] && is_green && has_no_record; }

@@ -140,8 +140,11 @@ static enum exit_code fetch(const struct place *p, bool is_mixed)
 	if (rc < 0)
 		return job_fail(job, "cannot make %s/" VM_UNUSED_DIR ": %s", directory,
 				strerror(-rc));
-	if (restore_fetch(r, &job->conf, is_mixed ? VT_RESTORE_REFETCHING : VT_RESTORE_FETCHING,
-			  &files, VT_WORD("%s/" VM_RESTORE_WORK, directory),
+	enum vt_job_phase phase = is_mixed ? VT_RESTORE_REFETCHING : VT_RESTORE_FETCHING;
+	/* The fetch may fail, and then the job that this one replaces must still be known. */
+	if (job->verdict == VT_GATE_REPLACES)
+		phase = VT_PHASE_NONE;
+	if (restore_fetch(r, &job->conf, phase, &files, VT_WORD("%s/" VM_RESTORE_WORK, directory),
 			  VT_WORD("%s/" RESTORE_READY, directory)) != EX_DONE ||
 	    may_replace(p) != EX_DONE)
 		return EX_FAILED;

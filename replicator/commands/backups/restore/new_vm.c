@@ -121,7 +121,8 @@ static enum exit_code fetch(struct making *m, const char *work)
 		 m->original.name[0] ? m->original.domain : r->unit);
 	if (check_name(m) != EX_DONE)
 		return EX_FAILED;
-	return restore_fetch(r, &m->conf, VT_PHASE_NONE, &files, work, m->conf.directory);
+	g_strlcpy(m->job->record.image, work, sizeof m->job->record.image);
+	return restore_fetch(r, &m->conf, VT_RESTORE_NEW_FETCHING, &files, work, m->conf.directory);
 }
 
 /* A VM that has this UUID is ours only if an earlier run has defined it with these files. */
@@ -199,7 +200,7 @@ static bool resumes(const struct making *m)
 	g_autofree char *data = g_strconcat(m->conf.store, "/data", NULL);
 	if (protect_is_unit(m->name))
 		files = data;
-	if (!job_record_find(&old, m->name, files) || old.job.kind != VT_JOB_RESTORE_NEW ||
+	if (!job_record_find(&old, m->name, files) || old.job.phase != VT_RESTORE_NEW_PROTECTING ||
 	    !restore_is_same(m->r, &old.backup) || dir_kind(files) != DIR_FILLED ||
 	    (old.job.began && strcmp(old.job.host, m->job->self) != 0))
 		return false;
@@ -213,10 +214,10 @@ static enum exit_code make(struct making *m, struct protect *p, bool is_resumed)
 	struct restore *r = m->r;
 	r->task = vt_task_begin(r->unit, VT_TASK_RESTORE);
 	dir_parent(parent, m->conf.directory);
-	const char *work = VT_WORD("%s/.vmtwin-restoring-%s", parent, m->name);
+	const char *work = VT_WORD("%s/" JOB_FETCH_DIR, parent, m->name);
 	if (is_resumed) {
 		job_print(m->job, "finishing the restore of %s", r->backup->source);
-		if (job_phase(m->job, VT_RESTORE_NEW_PROTECTING) != EX_DONE)
+		if (restore_enter_protecting(r) != EX_DONE)
 			return EX_FAILED;
 	} else if (fetch(m, work) != EX_DONE) {
 		return EX_FAILED;
@@ -228,15 +229,26 @@ static enum exit_code make(struct making *m, struct protect *p, bool is_resumed)
 	return protect(m, p);
 }
 
+static bool has_files_on_other_host(const struct making *m)
+{
+	struct job_record old;
+	return job_record_find(&old, m->name, NULL) && old.job.phase == VT_RESTORE_NEW_PROTECTING &&
+	       strcmp(old.job.host, m->job->self) != 0 && restore_is_same(m->r, &old.backup);
+}
+
 static enum exit_code restore(struct making *m, struct protect *p)
 {
 	enum exit_code code;
 	job_set_interrupt_message(JOB_NOT_BEGUN);
-	if (job_is_relayed())
-		return job_fail(m->job, "type a new VM's restore on this host");
+	if (has_files_on_other_host(m) && !job_is_relayed() && job_other_node(m->job)) {
+		g_auto(GStrv) words = g_strsplit(m->job->record.words, "\n", -1);
+		return job_relay_job(m->job, m->job->other, (const char *const *)words);
+	}
 	if (wait_for_adoption(m->job) != EX_DONE || plan(m, p) != EX_DONE)
 		return EX_FAILED;
 	bool is_resumed = resumes(m);
+	if (!is_resumed && job_is_relayed())
+		return job_fail(m->job, "type a new VM's restore on %s", m->job->self);
 	if (!is_resumed &&
 	    (check_name(m) != EX_DONE || restore_choose(m->r) != EX_DONE || ask(m) != EX_DONE))
 		return EX_FAILED;

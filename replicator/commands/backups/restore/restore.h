@@ -61,4 +61,7 @@ enum exit_code restore_fetch(struct restore *r, const struct vt_unitconf *conf,
 			     enum vt_job_phase fetching, struct restore_files *files,
 			     const char *work, const char *ready);
 
+/* Records that a new VM's files are complete. Returns an exit code. */
+enum exit_code restore_enter_protecting(const struct restore *r);
+
 #endif

@@ -105,6 +105,8 @@ static int show(void *ctx, struct vt_fail *fail)
 	struct tree tree;
 	uint64_t total = f->r->bytes, now_ns = vt_boottime_ns();
 	struct vt_space space;
+	if (job_is_cancelled())
+		return vt_fail(fail, -EINTR, "it was cancelled");
 	/* Guests may have grown since the room was checked. */
 	if (vt_space_at(f->into, &space) && !vt_space_fits(&space, 0))
 		return vt_fail(fail, -ENOSPC,
@@ -158,6 +160,22 @@ static unsigned own_qemu_major(void)
 	return major;
 }
 
+/* Whoever finishes the job needs no source, which the other host may not have. */
+enum exit_code restore_enter_protecting(const struct restore *r)
+{
+	const char *words[8] = {"restore", r->unit}, **next = words + 2;
+	if (r->as) {
+		*next++ = "--as";
+		*next++ = r->as;
+	}
+	if (r->directory) {
+		*next++ = "--directory";
+		*next = r->directory;
+	}
+	job_record_set_words(&r->job->record, words);
+	return job_phase(r->job, VT_RESTORE_NEW_PROTECTING);
+}
+
 /* Each run fetches into a directory of its own, which the engine of a killed run does not know. */
 static enum exit_code fetch_into(struct restore *r, struct restore_files *files, const char *work,
 				 const char *ready)
@@ -186,7 +204,7 @@ static enum exit_code fetch_into(struct restore *r, struct restore_files *files,
 	if (restore_prepare(&prepared, &fail) < 0)
 		return job_fail(r->job, "%s", fail.text);
 	memcpy(r->backup->domain, prepared.domain, sizeof r->backup->domain);
-	if (files->new_vm && job_phase(r->job, VT_RESTORE_NEW_PROTECTING) != EX_DONE)
+	if (files->new_vm && restore_enter_protecting(r) != EX_DONE)
 		return EX_FAILED;
 	rc = dir_move(at, ready, false);
 	if (rc < 0)
@@ -210,8 +228,7 @@ enum exit_code restore_fetch(struct restore *r, const struct vt_unitconf *conf,
 		return EX_FAILED;
 	if (fetching != VT_PHASE_NONE && job_phase(r->job, fetching) != EX_DONE)
 		return EX_FAILED;
-	job_set_interrupt_message(
-	    "no VM was changed. What was fetched takes space until the same command is run again");
+	job_cancel_by_failure();
 	enum exit_code code = fetch_into(r, files, work, ready);
 	if (code != EX_DONE)
 		dir_remove_tree(work, &fail);

@@ -38,29 +38,32 @@ static void each_interrupted_job_has_its_verdicts(void **state)
 	 * snapshot, merge, revert; restore, new; protect, unprotect, delete; backup, discard-fork;
 	 * the four of hosts */
 	static const char *const expected[VT_JOB_PHASES] = {
-	    [VT_RESTART_STOPPING] = "eef .. . eee.ee eee e. .ee .. ....",
-	    [VT_RESTART_STARTING] = "eef .. . eee.ee eee e. .ee .. ....",
+	    [VT_RESTART_STOPPING] = "eef .. . e.e.e. eee e. .ee .. ....",
+	    [VT_RESTART_STARTING] = "eef .. . e.e.e. eee e. .ee .. ....",
 	    [VT_MOVE_PULLING] = "e.e fe e eeeeee eee ee eee .. ....",
+	    [VT_SET_APPLYING] = "..e ee f e.e.e. eee ee eee .. ....",
 	    [VT_ADD_DISK_ADDING] = "... .. . fXX..X XXe e. .ee .. ....",
 	    [VT_IMPORT_DISK_COPYING] = "... X. . XXf..X XXe e. .ee .. ....",
-	    [VT_REPAIR_DISKS_REPAIRING] = "eee .. . eee.fe eee e. .ee .. ....",
+	    [VT_IMPORT_DISK_SWITCHING] = "... X. . XXf..X XXe e. .ee .. ....",
+	    [VT_REPAIR_DISKS_REPAIRING] = "eee .. . e.e.f. eee e. .ee .. ....",
 	    [VT_SNAPSHOT_TAKING] = "... X. . XXX..X feX e. .Xe .. ....",
 	    [VT_MERGE_MERGING] = "... X. . XXX..X efX e. .ee .. ....",
-	    [VT_REVERT_STOPPING] = "eee .. . eee.ee eef e. .ee .. ....",
+	    [VT_REVERT_STOPPING] = "eee .. . e.e.e. eef e. .ee .. ....",
 	    [VT_REVERT_REPLACING] = "X.X XX . XXXXXX XXf eX .Xe .. ....",
-	    [VT_REVERT_STARTING] = "eee .. . eee.ee eef e. .ee .. ....",
-	    [VT_RESTORE_FETCHING] = "eee .. . eee.ee eee f. .ee .. ....",
-	    [VT_RESTORE_STOPPING] = "eee .. . eee.ee eee f. .ee .. ....",
+	    [VT_REVERT_STARTING] = "eee .. . e.e.e. eef e. .ee .. ....",
+	    [VT_RESTORE_FETCHING] = "eee .. . e.e.e. eee f. .ee .. ....",
+	    [VT_RESTORE_STOPPING] = "eee .. . e.e.e. eee f. .ee .. ....",
 	    [VT_RESTORE_REFETCHING] = "X.X XX . XXXXXX XXX fX .Xe .. ....",
 	    [VT_RESTORE_REPLACING] = "X.X XX . XXXXXX XXX fX .Xe .. ....",
-	    [VT_RESTORE_STARTING] = "eee .. . eee.ee eee f. .ee .. ....",
+	    [VT_RESTORE_STARTING] = "eee .. . e.e.e. eee f. .ee .. ....",
+	    [VT_RESTORE_NEW_FETCHING] = "e.e ee e eeeeee eee ef eee .. ....",
 	    [VT_RESTORE_NEW_PROTECTING] = "e.e ee e eeeeee eee ef eee .. ....",
 	    [VT_PROTECT_COPYING] = "X.X XX X XXXXXX XXX Xe fXe .. ....",
 	    [VT_PROTECT_SWITCHING] = "X.X XX X XXXXXX XXX Xe fXe .. ....",
 	    [VT_PROTECT_ADOPTING] = "e.e ee e eeeeee eee ee fee .. ....",
-	    [VT_UNPROTECT_LEAVING] = "X.X XX X XXXXXX XXX XX efe .. ....",
+	    [VT_UNPROTECT_LEAVING] = "e.X XX X XXXXXX XXX XX efe .. ....",
 	    [VT_UNPROTECT_RELEASING] = "X.X XX X XXXXXX XXX XX Xfe .. ....",
-	    [VT_DELETE_LEAVING] = "X.X XX X XXXXXX XXX XX eXf .. ....",
+	    [VT_DELETE_LEAVING] = "e.X XX X XXXXXX XXX XX eXf .. ....",
 	    [VT_DELETE_DELETING] = "X.X XX X XXXXXX XXX XX XXf .. ....",
 	    [VT_DISCARD_FORK_EXCHANGING] = "e.e ee e eeeeee eee ee eee .f ....",
 	};
@@ -112,6 +115,8 @@ static void no_mixture_of_files_is_started(void **state)
 		enum vt_job_kind kind = VT_JOB_START;
 		bool blocks = vt_phase_has(phase, VT_PHASE_BLOCKS_START);
 		holds(!blocks || (!passes(kind, phase, false) && !passes(kind, phase, true)));
+		holds(blocks || vt_phase_has(phase, VT_PHASE_COPIES_DISK) ||
+		      passes(kind, phase, false));
 		holds(!blocks || !vt_phase_has(phase, VT_PHASE_ENDS_AT_START));
 		holds(!blocks || !vt_phase_has(phase, VT_PHASE_ENDS_AT_FAILURE));
 		for (kind = 1; kind < VT_JOB_KINDS; kind++) {

@@ -2,8 +2,10 @@
 /* The order in which VMs are moved and waited for. The agent and Pacemaker are played. */
 #include <sys/mman.h>
 
+#include "commands/job/gate.h"
 #include "commands/job/may_stop.h"
 #include "commands/job/mover.h"
+#include "commands/job/phase.h"
 #include "cluster/pacemaker/change.h"
 #include "tests/unit/unit.h"
 
@@ -57,6 +59,23 @@ bool job_live_is_interrupted(void)
 	return false;
 }
 
+void gate_enter_move(struct job *job, const char *unit, const char *host)
+{
+	(void)host;
+	job->unit = unit;
+}
+
+enum exit_code job_phase(struct job *job, enum vt_job_phase phase)
+{
+	return note(vt_phases[phase].name, job->unit);
+}
+
+void job_end_record(struct job *job, enum exit_code code)
+{
+	(void)code;
+	note("end", job->unit);
+}
+
 int pacemaker_run(const struct pacemaker_call *call, struct vt_fail *fail)
 {
 	(void)fail;
@@ -88,8 +107,8 @@ static void test_four_are_ahead_at_most(void **state)
 static void test_none_is_ahead_during_a_shutdown(void **state)
 {
 	(void)state;
-	assert_string_equal(steps_for("axb"),
-			    "live a, check x, wait a, --move x, wait x, --clear x, live b, wait b");
+	assert_string_equal(steps_for("axb"), "live a, check x, wait a, pulling x, --move x, wait "
+					      "x, --clear x, end x, live b, wait b");
 }
 
 int main(void)

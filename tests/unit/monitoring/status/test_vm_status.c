@@ -108,6 +108,9 @@ static void an_outdated_copy_does_not_tell_of_a_job(void **state)
 	assert_false(is_shown("vmtwin revert vm1"));
 	see("uptodate=0;job=delete;job-phase=leaving;job-command=vmtwin delete vm1;");
 	assert_true(is_shown("vmtwin delete vm1"));
+	/* This host was given that record too, and has ended the job since. */
+	see("job=delete;job-phase=leaving;job-shared=1;job-command=vmtwin delete vm1;");
+	assert_false(is_shown("vmtwin delete vm1"));
 }
 
 static void a_full_host_offers_the_other_one(void **state)
