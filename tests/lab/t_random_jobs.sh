@@ -2,7 +2,8 @@
 # shellcheck shell=bash disable=SC2016,SC2154 # sourced by run after lib/test.sh
 # Guest: sector
 # Afterwards: any state
-# Random jobs on either host, mixed with faults (lib/job_model.sh): 3 steps, 50 in the soak, or VT_ROUNDS. VT_STEPS plays given steps.
+# Random jobs on either host, mixed with faults (lib/job_model.sh): 50 steps in the soak, or VT_ROUNDS. The short form always
+# takes the same 4. VT_STEPS plays given steps.
 
 # shellcheck source=SCRIPTDIR/lib/job_model.sh
 . "$test_home/lib/job_model.sh"
@@ -24,7 +25,8 @@ draw_step() {
 read -ra steps <<<"${VT_STEPS:-}"
 jobs=()
 for name in $(all_jobs); do words_of "$name" && [ ${#words[@]} -gt 0 ] && jobs+=("$name"); done
-[ "$VT_SOAK" = yes ] && rounds=50 || rounds=3
+rounds=50
+[ "$VT_SOAK" = yes ] || [ -n "${VT_ROUNDS:-}" ] || rounds=4 RANDOM=1
 while [ -z "${VT_STEPS:-}" ] && [ ${#steps[@]} -lt "${VT_ROUNDS:-$rounds}" ]; do draw_step; done
 begin_model
 play_all "${steps[@]}"
