@@ -18,6 +18,6 @@ check "... which removes its files" eval 'not has_no_files && job "$second" dele
 
 need "it is killed again, when the VM is defined" interrupt_job "$host" 'errand create' kill restore vm1 --from /srv/copy --as vm2
 check "status on its host names it" wait_for 15 status_names "$host" 'run `vmtwin restore vm1 --as vm2`'
-check "delete does not say that it is deleted" says 4 "no unit 'vm2'" job "$host" delete vm2 --yes
+check "delete does not say that it is deleted" says 1 "no unit yet on $host.*nothing was changed" job "$host" delete vm2 --yes
 check "the advice works on the other host too" says 0 'is restored from /srv/copy' job "$second" restore vm1 --as vm2
 check "no record is left" has_no_record

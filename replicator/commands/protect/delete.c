@@ -40,6 +40,19 @@ static bool gives_up_restore(const struct job *job)
 	return job->earlier.job.phase == VT_RESTORE_NEW_FETCHING;
 }
 
+/* Until then its files are those of an ordinary VM, which this command does not touch. */
+static enum exit_code check_adopted(const struct deletion *d)
+{
+	char text[VT_JOB_TEXT];
+	const struct vt_job *earlier = &d->job.earlier.job;
+	bool adopts =
+	    earlier->phase == VT_PROTECT_ADOPTING || earlier->phase == VT_RESTORE_NEW_PROTECTING;
+	if (!adopts || d->hosts != 1 || strcmp(d->host[0], earlier->host) == 0)
+		return EX_DONE;
+	return job_fail(&d->job, "it is no unit yet on %s, which has its files: %s", earlier->host,
+			vt_job_text(earlier, d->job.unit, text));
+}
+
 static enum exit_code find_hosts(struct deletion *d)
 {
 	struct job *job = &d->job;
@@ -50,7 +63,7 @@ static enum exit_code find_hosts(struct deletion *d)
 		return vt_error(EX_NO_ANSWER,
 				"no unit '%s' on either host; `vmtwin status` lists the units",
 				job->subject);
-	return EX_DONE;
+	return check_adopted(d);
 }
 
 /* Runs `vmtwin delete-here` with this option on each host that has the unit. */
