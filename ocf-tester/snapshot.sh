@@ -11,6 +11,12 @@ snap_vm start; ended "snapshot: start before any" 0
 check "snapshot: ... with the image of its XML" writes_to "$snapdir/disk.qcow2"
 check "snapshot: take one, of the disk only" snap_virt snapshot-create-as snap one --disk-only --atomic
 check "snapshot: the VM writes to its overlay" writes_to "$snapdir/disk.one"
+# As vmtwin snapshot does, which has the unit's records locked meanwhile.
+snap_virt suspend snap >/dev/null
+flock "$snapdir" sh -c ': >"$1"; sleep 2; virsh -q -c qemu:///system resume snap' - "$work/locked" >/dev/null &
+wait_for 10 test -e "$work/locked"
+snap_vm monitor; ended "snapshot: a monitor that meets a short suspension does not report a pause" 0
+wait $!
 snap_vm stop; ended "snapshot: stop" 0
 snap_vm start; ended "snapshot: start after it" 0
 check "snapshot: ... with the overlay" writes_to "$snapdir/disk.one"

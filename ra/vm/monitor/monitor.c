@@ -133,8 +133,13 @@ static enum ocf_code monitor_paused(struct vm *vm, virDomainPtr dom, const char 
 		vm_quiesce_clean_up(vm->unit, dom);
 		return OCF_SUCCESS;
 	}
+	bool is_ours = vm_is_suspended_by_us(vm->unit);
+	int state;
+	/* Saving has waited for the command that had suspended the guest for a moment. */
+	if (virDomainGetState(dom, &state, NULL, 0) == 0 && state == VIR_DOMAIN_RUNNING)
+		return OCF_SUCCESS;
 	vm_unit_log(vm, "the VM is %s", what);
-	if (vm_is_suspended_by_us(vm->unit)) {
+	if (is_ours) {
 		vt_condition_set(&vm->conditions, VT_UNSAVED, vm->directory);
 		return ocf_fail(OCF_DEGRADED,
 				"domain %s waits until its new images are saved; do not resume it",
