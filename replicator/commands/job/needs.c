@@ -43,6 +43,14 @@ enum exit_code needs_find_unit(struct job *job)
 	return EX_DONE;
 }
 
+/* Status advises finishing a job as soon as a takeover has begun to start the VM. */
+static enum exit_code need_running(struct job *job)
+{
+	if (strcmp(job->vm.pending, "Starting") != 0)
+		return EX_DONE;
+	return job_wait(job, job->unit, JOB_RUNS);
+}
+
 static enum exit_code need_peer(struct job *job)
 {
 	if (!job_other_node(job))
@@ -137,11 +145,11 @@ enum exit_code needs_check(struct job *job)
 		enum vt_job_need need;
 		enum exit_code (*check)(struct job *job);
 	} checks[] = {
-	    {VT_NEEDS_PEER, need_peer},		{VT_NEEDS_RELEASE, need_release},
-	    {VT_NEEDS_LIBVIRT, need_libvirt},	{VT_NEEDS_ALL_FILES, need_all_files},
-	    {VT_NEEDS_NO_FORK, need_no_fork},	{VT_NEEDS_NO_FOLLOWER, need_no_follower},
-	    {VT_NEEDS_NO_USERS, need_no_users}, {VT_NEEDS_SHUTDOWN, need_shutdown},
-	    {VT_NEEDS_RESTART, need_shutdown},
+	    {VT_NEEDS_RUNNING, need_running},	      {VT_NEEDS_PEER, need_peer},
+	    {VT_NEEDS_RELEASE, need_release},	      {VT_NEEDS_LIBVIRT, need_libvirt},
+	    {VT_NEEDS_ALL_FILES, need_all_files},     {VT_NEEDS_NO_FORK, need_no_fork},
+	    {VT_NEEDS_NO_FOLLOWER, need_no_follower}, {VT_NEEDS_NO_USERS, need_no_users},
+	    {VT_NEEDS_SHUTDOWN, need_shutdown},	      {VT_NEEDS_RESTART, need_shutdown},
 	};
 	for (size_t i = 0; i < G_N_ELEMENTS(checks); i++)
 		if (needs(job, checks[i].need) && checks[i].check(job) != EX_DONE)
