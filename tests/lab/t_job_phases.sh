@@ -16,6 +16,7 @@ for fault in ${VT_FAULTS:-kill cut}; do
 		restore:refetching) continue ;; # It follows only a half-done job: see restore_cut.
 		repair-disks:*) continue ;;     # It needs an image that a start has left dirty: see dirty_stays.
 		move:*) name=move-by-restart ;;
+		set:*) place=first ;; # It always runs there.
 		discard-fork:*) place=other ;;
 		esac
 		[[ -n ${VT_JOBS:-} && " $VT_JOBS " != *" $name "* ]] || steps+=("$name:$place:$fault:${phase#*:}")

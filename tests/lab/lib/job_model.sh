@@ -2,7 +2,7 @@
 # shellcheck shell=bash disable=SC2016,SC2034,SC2154,SC2317 # sourced by the topics that play jobs, after test.sh
 # Plays jobs and faults, follows the advice of status, and compares the VM's second disk with a model.
 #
-# A step is JOB:HOST:MANNER[:DETAIL]. JOB is a name from the product's table, and HOST is vm or other. The manners are:
+# A step is JOB:HOST:MANNER[:DETAIL]. JOB is a name from the product's table, and HOST is vm, other or first. The manners are:
 #   alone            nothing else happens
 #   with:JOB         that job is typed on the other host at the same moment
 #   kill:AT, cut:AT  it is killed, or its host loses the power, at its step number AT or in its phase of that name
@@ -184,10 +184,11 @@ advice() {
 		 (.[].units[] | select(.unit == "vm1" and .job == null and .health.command) | "\(.health.host // .hosts[0].host) \(.health.command)")][0] // empty'
 }
 is_at_rest() { [ -z "$(advice)" ] && is_green && has_no_record; }
+is_cluster_idle() { quiet_on host1 crm_resource --wait --timeout 5s; }
 has_lasting_advice() {
 	local before=$advised
 	advised=$(advice)
-	[ -n "$advised" ] && [ "$advised" = "$before" ] && no_job_runs
+	[ -n "$advised" ] && [ "$advised" = "$before" ] && no_job_runs && is_cluster_idle
 }
 
 # Types what status advises until all is green, and confirms what it is asked.
@@ -273,7 +274,10 @@ play() { # STEP
 	guest_writes || { fail "$1: the guest cannot write"; return 1; }
 	host=$(vm_host) before=$(fingerprint)
 	mapfile -t done_content < <(content_after "$name")
-	[ "$place" = vm ] || host=$(other "$host")
+	case $place in
+	other) host=$(other "$host") ;;
+	first) host=host1 ;;
+	esac
 	allowed=("${model[*]}" "${done_content[@]}")
 	words_of "$name"
 	act "$host" "$manner" "$detail" "${words[@]}"
