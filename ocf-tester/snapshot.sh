@@ -13,7 +13,7 @@ check "snapshot: take one, of the disk only" snap_virt snapshot-create-as snap o
 check "snapshot: the VM writes to its overlay" writes_to "$snapdir/disk.one"
 # As vmtwin snapshot does, which has the unit's records locked meanwhile.
 snap_virt suspend snap >/dev/null
-flock "$snapdir" sh -c ': >"$1"; sleep 2; virsh -q -c qemu:///system resume snap' - "$work/locked" >/dev/null &
+flock "$snapdir" sh -c ": >'$work/locked'; sleep 2; virsh -q -c qemu:///system resume snap" >/dev/null &
 wait_for 10 test -e "$work/locked"
 snap_vm monitor; ended "snapshot: a monitor that meets a short suspension does not report a pause" 0
 wait $!
