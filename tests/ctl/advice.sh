@@ -674,7 +674,6 @@ with_advice() { # FUNCTION
 		return
 	fi
 	mkdir -p $units
-	private_records
 	make_tools
 	replay_start || return
 	status_of PRIM SECOND

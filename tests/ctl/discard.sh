@@ -4,8 +4,6 @@
 
 discard() { "$vmtwin" discard-fork vm1 --unit-dir "$units" "$@"; }
 ordered() { asked | tr ' ' '\n' | grep -xE 'explain|stop|start' | xargs; }
-# A job leaves its record and its events there.
-private_records() { mount -m -t tmpfs none /var/lib/vmtwin && mount -m -t tmpfs none /var/log/vmtwin; }
 kept() { find "$fs/images/.vmtwin" -maxdepth 1 -name 'vm1.fork-*'; }
 meta_of() { byte_at "$fs/images/.vmtwin/vm1/meta/slot1" "$1"; }
 
@@ -132,7 +130,7 @@ kept_subvolume() {
 }
 
 test_discard() {
-	private_records && replay_start || return
+	replay_start || return
 	refused_discards
 	prepare_fork
 	local before owner
@@ -192,7 +190,7 @@ test_discard() {
 }
 
 test_discard_killed() {
-	private_records && replay_start || return
+	replay_start || return
 	at_each_step prepare_fork killed_in_discard "$vmtwin" discard-fork vm1 --unit-dir "$units" --yes
 	replay_stop
 }

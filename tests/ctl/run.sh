@@ -86,6 +86,8 @@ byte_at() { od -An -tu1 -j "$2" -N 1 "$1" | tr -d ' '; }
 
 ip link set lo up
 mount -t tmpfs -o mode=755 run /run || exit 1 # where vmtwind's sockets are
+# Jobs leave their records and events there.
+mount -m -t tmpfs none /var/lib/vmtwin && mount -m -t tmpfs none /var/log/vmtwin || exit 1
 fs=$work/fs
 mkdir "$fs"
 truncate -s 48M /run/image # in memory: the tests flush thousands of times

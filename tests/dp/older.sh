@@ -269,7 +269,8 @@ older_copy_is_superseded() {
 	discard_says 'this branch may be incomplete' --export "${branch##*/}/disk" --output "$WORK/unknown"
 }
 discard_says() { # PATTERN OPTION...: on b, out of reach of a vmtwind that may run on this machine; all of it is then in $said
-	said=$(unshare --mount sh -c 'mount -t tmpfs run /run && exec "$@"' - "$BUILD/vmtwin" discard-fork vm1 --unit-dir "$(host b)/units" "${@:2}" 2>&1 </dev/null)
+	said=$(unshare --mount sh -c 'mount -t tmpfs run /run && mount -t tmpfs lib /var/lib && mount -t tmpfs log /var/log && exec "$@"' - \
+		"$BUILD/vmtwin" discard-fork vm1 --unit-dir "$(host b)/units" "${@:2}" 2>&1 </dev/null)
 	[[ $said = *$1* ]] || fail "discard-fork ${*:2} does not say '$1': $said"
 }
 test_older_copy_is_superseded() { older_copy_is_superseded; workers_end; }

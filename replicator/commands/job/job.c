@@ -7,6 +7,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 #include "base/os/dir.h"
@@ -199,6 +200,7 @@ enum exit_code job_begin(struct job *job)
 enum job_lock_result job_try_lock(struct job *job, const char *unit)
 {
 	const char *path = LOCK_PATH(unit);
+	mkdir(VT_RUN_DIR, 0700); /* discard-fork also works if vmtwind has never run */
 	int fd = vt_try_lock_file(path);
 	if (fd == -EWOULDBLOCK)
 		return JOB_LOCK_BUSY;
