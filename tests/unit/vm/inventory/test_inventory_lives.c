@@ -179,6 +179,7 @@ static void watch_tops(const struct inventory *inventory)
 	for (const struct inventory_disk *disk = inventory->disks; disk; disk = disk->next)
 		for (const struct inventory_layer *layer = disk->top; layer; layer = layer->below)
 			if (layer->opened) {
+				holds(layer != disk->top); /* or the watch would never end */
 				file_at(disk->top->path)->watched = true;
 				file_at(disk->top->path)->closed = false;
 			}
