@@ -130,7 +130,13 @@ static enum exit_code replace_files(struct job *job)
 	RECORDS_AUTO struct records *records = records_of_unit(conf, conf->directory, job->conn);
 	if (records_lock(records, LOCK_MS, &fail) < 0 ||
 	    snapshot_plan_revert(records, conf, &plan, &fail) < 0 ||
-	    snapshot_revert(records, &plan, &fail) < 0)
+	    snapshot_give_up(&plan, &fail) < 0)
+		return job_fail(job, "%s", fail.text);
+	/* A full disk had no room for the record until now. */
+	if (!job_record_has_mixed_files(conf->directory) &&
+	    job_phase(job, VT_REVERT_REPLACING) != EX_DONE)
+		return EX_FAILED;
+	if (snapshot_revert(records, &plan, &fail) < 0)
 		return job_fail(job, "%s", fail.text);
 	return EX_DONE;
 }

@@ -134,8 +134,7 @@ int snapshot_plan_revert(struct records *r, const struct vt_unitconf *unit,
 
 /* ---- the change ------------------------------------------------------------------------------ */
 
-/* A person has named these by the revert. They go first, because the disk may be full. */
-static int remove_given_up(const struct snapshot_revert *plan, struct vt_fail *fail)
+int snapshot_give_up(const struct snapshot_revert *plan, struct vt_fail *fail)
 {
 	for (const char **path = plan->given_up; *path; path++)
 		if (unlink(*path) != 0 && errno != ENOENT)
@@ -171,8 +170,7 @@ static int write_records(struct records *r, const struct snapshot_revert *plan,
 int snapshot_revert(struct records *r, const struct snapshot_revert *plan, struct vt_fail *fail)
 {
 	DEF_AUTO struct def_vm def = def_read(plan->xml);
-	if (remove_given_up(plan, fail) < 0 ||
-	    snapshot_make_overlays(r, plan->overlays, plan->number, plan->xml, NULL, fail) < 0 ||
+	if (snapshot_make_overlays(r, plan->overlays, plan->number, plan->xml, NULL, fail) < 0 ||
 	    snapshot_restore_states(&def, r->where.directory, fail) < 0)
 		return fail->code;
 	return write_records(r, plan, &def, fail);

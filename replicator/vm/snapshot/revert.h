@@ -23,9 +23,11 @@ struct snapshot_revert {
 int snapshot_plan_revert(struct records *r, const struct vt_unitconf *unit,
 			 struct snapshot_revert *plan, struct vt_fail *fail);
 /*
- * Carries the plan out, on locked records. Until it has succeeded, the unit must have the mark that
+ * These carry the plan out, in this order and on locked records. The first only deletes overlays,
+ * so it works on a full disk. Until the second has succeeded, the unit must have the record that
  * keeps the VM from starting (vm/job/record.h).
  */
+int snapshot_give_up(const struct snapshot_revert *plan, struct vt_fail *fail);
 int snapshot_revert(struct records *r, const struct snapshot_revert *plan, struct vt_fail *fail);
 
 #endif
