@@ -7,6 +7,7 @@
 #include "commands/job/phase.h"
 
 #define JOIN_POLL_MS 200
+#define JOIN_SILENT_MS (10 * JOIN_POLL_MS)
 
 static bool automatic;
 
@@ -127,9 +128,15 @@ static bool runs_already(const struct job *job)
 /* A job that is still in the gate cannot be followed. If it is refused there, this one tries. */
 static bool join(struct job *job, enum exit_code *code)
 {
-	for (; runs_already(job); poll(NULL, 0, JOIN_POLL_MS))
+	for (int waited_ms = 0; waited_ms < JOB_GUEST_MS && runs_already(job);
+	     waited_ms += JOIN_POLL_MS) {
 		if (job_join(job, code))
 			return true;
+		if (waited_ms == JOIN_SILENT_MS)
+			job_print(job, "waiting for the same job to begin, for at most %d minutes",
+				  JOB_GUEST_MS / 60000);
+		poll(NULL, 0, JOIN_POLL_MS);
+	}
 	return false;
 }
 
