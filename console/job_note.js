@@ -29,7 +29,7 @@ function actionsOf(subject, job) {
 	];
 }
 
-/** @param {Unit} unit */
+/** @param {{unit: string, job?: UnitJob}} subject */
 export function jobNote({ unit, job }) {
 	if (!job)
 		return null;

@@ -186,6 +186,11 @@ function unitTable(state) {
 		h("tbody", {}, units.map(unit => unitRow(unit, withBackups)))), backupHint(state));
 }
 
+/** Jobs that have not made their unit yet, or have removed it. @param {State} state */
+function jobsCard({ jobs = [] }) {
+	return jobs.length > 0 && card("Jobs", jobs.map(entry => h("div", {}, h("strong", {}, entry.unit), jobNote(entry))));
+}
+
 /** @param {State} state */
 function unprotectedCard(state) {
 	const rows = byHost(state.hosts).flatMap(host => (host.unprotected ?? []).map(vm =>
@@ -202,6 +207,7 @@ export function overview(state) {
 		state.update && updateCard(state),
 		h("div.columns", {}, byHost(state.hosts).map(host => hostCard(host, state))),
 		state.units.length > 0 && unitTable(state),
+		jobsCard(state),
 		thirdCard(state), sparesCard(state),
 		unprotectedCard(state),
 		!state.update && site.admin && state.units.length > 0 && updateCard(state),

@@ -140,6 +140,7 @@ interface State {
 	written: number;
 	maintenance: boolean;
 	update?: { host: string; step: string; stuck: boolean; text: string };
+	jobs?: { unit: string; job: UnitJob }[];
 	failed_spares?: { part: string; host: string; text: string; command: string }[];
 	facts?: Record<string, string | undefined>;
 	hosts: Host[];

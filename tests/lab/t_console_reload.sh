@@ -8,10 +8,10 @@
 . "$test_home/lib/console.sh"
 # shellcheck source=SCRIPTDIR/lib/outcomes.sh
 . "$test_home/lib/outcomes.sh"
-# shellcheck source=SCRIPTDIR/lib/jobs.sh
-. "$test_home/lib/jobs.sh"
+# shellcheck source=SCRIPTDIR/lib/job_model.sh
+. "$test_home/lib/job_model.sh"
 
-host=$(vm_host) reads=$(founds)
+host=$(vm_host) found=$(founds)
 need "a snapshot" job "$host" snapshot vm1
 need "vmtwin-watch" watch_begins
 browser_start
@@ -26,7 +26,7 @@ looks_well job-runs
 need "it follows the job" page ask "Follow: vm1"
 need "the revert may go on" release_records "$host"
 check "... and has its result" dialog_runs "vmtwin follow vm1" "is as it was"
-need "the guest is back" read_back $((++reads))
+need "the guest is back" read_back $((found + 1))
 check "the page is calm again" page sees .headline '^Safe$'
 
 need "a revert is killed before it changes a file" interrupt_job "$host" "virsh" kill revert vm1 --yes
@@ -34,3 +34,12 @@ check "the page names it" page sees .job 'Half done.*revert is half done'
 looks_well job-half-done
 check "a click takes it back" clicks "Take back: vm1" "vmtwin start vm1"
 check "the VM is safe" page sees .headline '^Safe$'
+
+need "an ordinary VM with a disk on another file system" prepare protect copying
+host=$(vm_host)
+VT_STEP_FINE=1 VT_STEP_PHASE=copying interrupt_job "$host" BlockJob kill protect vm1
+need "protect is killed before there is a unit" test -n "$step"
+visit "$host"
+check "the page names that job too" page sees .job 'Half done.*protection is half done'
+looks_well job-without-unit
+check "a click finishes it" clicks "Finish: vm1" "vmtwin protect vm1"

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* vmtwin status: prints each unit's state on both hosts, in the usual terms of mirror clusters. */
 #include <errno.h>
-#include <glib.h>
 #include <stdbool.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -9,14 +8,13 @@
 #include <unistd.h>
 
 #include "commands/inspect/nagios.h"
-#include "cluster/errand/claim.h"
 #include "cluster/pacemaker/ask.h"
 #include "monitoring/status/jobs.h"
 #include "monitoring/status/sample.h"
 #include "commands/command.h"
 #include "monitoring/status/spares.h"
 #include "monitoring/status/versions.h"
-#include "vm/job/record.h"
+#include "monitoring/unitless/jobs.h"
 
 #define WATCH_S 2
 
@@ -62,23 +60,6 @@ static enum exit_code show(const char *unit, const struct status_list *list, boo
 	return code == EX_DONE && lacks ? EX_ORANGE : code;
 }
 
-/* Only root can read these records. */
-static void find_unitless_jobs(struct status_list *list, const char *unit)
-{
-	struct job_record record;
-	g_auto(GStrv) names = job_record_units();
-	list->unitless_count = 0;
-	for (char **name = names; *name && list->unitless_count < STATUS_UNITLESS_MAX; name++) {
-		if ((unit[0] && strcmp(*name, unit) != 0) || status_find(list, *name) ||
-		    !job_record_find(&record, *name, NULL))
-			continue;
-		struct status_unitless *to = &list->unitless[list->unitless_count++];
-		g_strlcpy(to->unit, *name, sizeof to->unit);
-		to->job = record.job;
-		to->job.runs = claim_is_of_job(&record.job, *name);
-	}
-}
-
 static enum exit_code show_status(const char *unit, bool json)
 {
 	static struct status_sample seen;
@@ -96,7 +77,7 @@ static enum exit_code show_status(const char *unit, bool json)
 	status_inspect_vms(&seen, crm);
 	free(crm);
 	status_inspect_watch(&seen);
-	find_unitless_jobs(&seen.list, unit);
+	unitless_find_jobs(&seen.list, unit);
 	return show(unit, &seen.list, json);
 }
 

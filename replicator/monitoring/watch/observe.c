@@ -22,6 +22,7 @@
 #include "protocol/ipc/ask_worker.h"
 #include "cluster/pacemaker/ask.h"
 #include "monitoring/status/versions.h"
+#include "monitoring/unitless/jobs.h"
 #include "monitoring/watch/mounts.h"
 
 #define CIB_FILE "/var/lib/pacemaker/cib/cib.xml"
@@ -52,6 +53,11 @@ static uint64_t sign_text(const char *text, uint64_t seed)
 static uint64_t sign_states(const struct watch *w)
 {
 	uint64_t sum = watch_file_signature(CIB_FILE, w->report[0].stir ^ w->report[1].stir);
+	for (unsigned i = 0; i < w->site.list->unitless_count; i++) {
+		const struct vt_job *job = &w->site.list->unitless[i].job;
+		const long facts[] = {job->phase, job->runs};
+		sum = XXH3_64bits_withSeed(facts, sizeof facts, sum);
+	}
 	for (const struct status_unit *u = w->site.list->unit;
 	     u < w->site.list->unit + w->site.list->count; u++)
 		for (const struct status_host *h = u->host; h < u->host + 2; h++) {
@@ -109,6 +115,9 @@ static void ask_daemon(struct watch *w)
 	w->site.joined = answers && o->sample.list.joined;
 	w->site.quorate = answers && strcmp(daemon_word(o->sample.page, "quorate"), "yes") == 0;
 	learn_names(w);
+	o->sample.list.unitless_count = 0;
+	if (answers)
+		unitless_find_jobs(&o->sample.list, "");
 }
 
 /* ---- Pacemaker ------------------------------------------------------------------------------- */
