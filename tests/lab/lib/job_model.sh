@@ -156,7 +156,8 @@ both_are_back() {
 	quiet_on host1 pgrep -x vmtwin-errands && quiet_on host2 pgrep -x vmtwin-errands &&
 		quiet_on host1 timeout 15 crm_mon -1 --output-as=xml | grep -c '<node .* online="true" .* pending="false" unclean="false"' | grep -qx 2
 }
-no_job_runs() { denies on host1 pgrep -x vmtwin-job && denies on host2 pgrep -x vmtwin-job; }
+# A live move outlasts a killed job, as a command of its own.
+no_job_runs() { denies on host1 pgrep -x 'vmtwin(-job)?' && denies on host2 pgrep -x 'vmtwin(-job)?'; }
 
 # Does what unprotect has said.
 runs_as_ordinary_vm() {
