@@ -16,6 +16,20 @@ kept() {
 	for host in host1 host2; do on "$host" sha256sum /etc/vmtwin/units/vm1.conf /etc/corosync/corosync.conf || return 1; done
 }
 
+# The site's own program installs nothing, so the releases stay mixed.
+updates_mixed_pair() {
+	local host
+	for host in host1 host2; do printf '#!/bin/sh\n' | on "$host" install -m 700 /dev/stdin /etc/vmtwin/update; done
+	for host in host1 host2; do
+		scenario "mixed releases: an update typed on $host"
+		need "$scenario: it ends well" says 0 'Both hosts are updated' on "$host" timeout 1500 vmtwin update --yes
+		settled
+		check "$scenario: the guest has kept its boot" live_move
+		check "$scenario: nobody was fenced" nobody_fenced
+	done
+	rm "$lab_dir"/host[12]/etc/vmtwin/update
+}
+
 both_get() { # WHAT COMMAND
 	local host
 	for host in host2 host1; do
@@ -24,6 +38,7 @@ both_get() { # WHAT COMMAND
 		settled
 		check "$scenario: the VM never stopped" same_vm
 		check "$scenario: nobody was fenced" nobody_fenced
+		[ "$1 $host" != "upgrade host2" ] || updates_mixed_pair
 	done
 	for host in "$(other "$(vm_host)")" "$(vm_host)"; do
 		scenario "$1: $host gets a new worker"
