@@ -47,7 +47,8 @@ test_good_host() {
 	new_vm
 	local before
 	chmod 770 "$vm_dir"
-	before=$(cd "$vm_dir" && find . -mindepth 1 -printf '%p %y %u %g %m %s\n' | sort)
+	# Others can enter the directory afterwards, so they lose their rights to the files.
+	before=$(cd "$vm_dir" && find . -mindepth 1 -printf '%p %y %u %g %m %s\n' | sed 's/ 644 / 640 /; s/ 755 / 751 /' | sort)
 	expect 0 "the directory now belongs to root and has mode 0751," create --host h1
 	same "files in the store" "$before" "$(cd "$data" && find . -mindepth 1 -printf '%p %y %u %g %m %s\n' | sort)"
 	check "directory is empty" says_nothing ls -A "$vm_dir"

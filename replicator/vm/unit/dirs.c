@@ -144,6 +144,38 @@ mode_t dir_unit_mode(const char *path)
 	return st.st_uid == 0 && mode == old ? 0 : mode;
 }
 
+/*
+ * Takes these rights from all files below dir; folders stay passable. The walk enters each folder,
+ * so that its owner cannot lead it elsewhere by a link.
+ */
+static int close_files(const char *dir, mode_t rights)
+{
+	char path[DIR_PATH_MAX];
+	snprintf(path, sizeof path, "%s", dir);
+	FTS *fts = fts_open((char *const[]){path, NULL}, FTS_PHYSICAL, NULL);
+	if (!fts)
+		return -errno;
+	for (const FTSENT *e; (e = dir_walk(fts));) {
+		mode_t taken = e->fts_info == FTS_D ? rights & ~(mode_t)0111 : rights;
+		if ((e->fts_info == FTS_F || e->fts_info == FTS_D) &&
+		    (e->fts_statp->st_mode & taken) &&
+		    fchmodat(AT_FDCWD, e->fts_accpath, e->fts_statp->st_mode & 07777 & ~taken,
+			     AT_SYMLINK_NOFOLLOW) != 0)
+			break;
+	}
+	int rc = -errno;
+	fts_close(fts);
+	return rc;
+}
+
+/* Returns the rights of those whom the directory keeps out. */
+static mode_t rights_withheld(int fd)
+{
+	struct stat st = {.st_mode = 0};
+	fstat(fd, &st);
+	return (st.st_mode & S_IXGRP ? 0 : S_IRWXG) | (st.st_mode & S_IXOTH ? 0 : S_IRWXO);
+}
+
 int dir_give_to_root(const char *path)
 {
 	mode_t mode = dir_unit_mode(path);
@@ -152,8 +184,11 @@ int dir_give_to_root(const char *path)
 	int fd = open_dir(path);
 	if (fd < 0)
 		return fd;
+	mode_t withheld = rights_withheld(fd);
 	int rc = 0;
-	if (fchown(fd, 0, (gid_t)-1) < 0 || fchmod(fd, mode) < 0 || fsync(fd) < 0)
+	if (withheld)
+		rc = close_files(path, withheld);
+	if (rc == 0 && (fchown(fd, 0, (gid_t)-1) < 0 || fchmod(fd, mode) < 0 || fsync(fd) < 0))
 		rc = -errno;
 	close(fd);
 	return rc;

@@ -56,8 +56,8 @@ int dir_copy_owner(const char *path, const char *like);
  */
 mode_t dir_unit_mode(const char *path);
 /*
- * Gives the directory to root, with the mode from dir_unit_mode; its content stays unchanged.
- * Returns 0, or a negative errno.
+ * Gives the directory to root, with the mode from dir_unit_mode. Whoever could not enter it before
+ * loses the rights to its files, whose owners stay. Returns 0, or a negative errno.
  */
 int dir_give_to_root(const char *path);
 /*
