@@ -39,7 +39,7 @@ a_backup_is_missing() {
 	configure "borg = $repository" "alarm_after_s = 10"
 	check "one alarm" sent_once 'ALARM.*no recent backup \(vm1\)'
 	check "status says so, and is green" says 0 'backup of vm1: OVERDUE' on host2 vmtwin status
-	check "so is the plug-in" says 0 'VMTWIN OK' on host1 vmtwin status --nagios
+	check "the plug-in warns" says 1 'VMTWIN WARNING.*backup' on host1 vmtwin status --nagios
 	configure "borg = $repository"
 	check "one all-clear" sent_once 'all clear on host1/host2: [^;]*no recent backup'
 	check "the alarm was not repeated" sent_once 'ALARM.*no recent backup'

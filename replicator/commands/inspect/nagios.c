@@ -65,12 +65,11 @@ static void count_unit(struct tally *t, const struct json_object *unit)
 		host, vt_json_get_text(health, "text"));
 }
 
-/* These two alarms count because space can run out, or a disk fail, while all units are green. */
+/* Backups can be missing, or space run out, while all units are green. */
 static void count_alarm(struct tally *t, const struct json_object *alarm)
 {
-	const char *cause = vt_json_get_text(alarm, "cause");
 	t->alarms++;
-	if (t->code != NAGIOS_OK || (strcmp(cause, "space") != 0 && strcmp(cause, "disk") != 0))
+	if (t->code != NAGIOS_OK)
 		return;
 	t->code = NAGIOS_WARNING;
 	vt_fail(&t->worst, 0, "%s", vt_json_get_text(alarm, "text"));
