@@ -31,8 +31,8 @@ Set exactly one of the keys *borg*, *restic* and *command*.
 *command*
 	A program of your own, with its full path and arguments. There is no shell, and no quoting. It runs as root, in a folder with the
 	unit's files in _files/_ and the unit's file as _unit.conf_. The variable *VMTWIN_UNIT* holds the unit's name, and *VMTWIN_POINT* holds a
-	name for this backup. The backup is good if the program exits with 0 and the view of the files has not ended early. If the program fails, the
-	beginning of its error output is shown. Accounts other than root can see that output too.
+	name for this backup. The backup is good if the program exits with 0 and the view of the files has not ended early. If the program fails, its
+	error output goes to the terminal or the journal, and only its exit code to status and alerts.
 
 *password_file*
 	The file with the repository's password. Only root may read it. Default: /etc/vmtwin/backup.password.

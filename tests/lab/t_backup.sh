@@ -67,6 +67,7 @@ on "$second" bash -c 'cat >/usr/local/sbin/save-vm && chmod 755 /usr/local/sbin/
 	case $1 in
 	copy) cp unit.conf "/srv/nas/$VMTWIN_UNIT.conf" && test -s files/vm1.xml ;;
 	lose) kill -9 "$(pgrep -x -P "$PPID" vmtwin-view)" ;;
+	quote) echo "login with s3cret has failed" >&2; exit 7 ;;
 	hang) exec sleep 1000 ;;
 	esac
 EOF
@@ -81,6 +82,9 @@ need "... it is back" on "$primary" mv "$vm_dir/away" "$vm_dir/$guest_image"
 need "... and green" becomes_green
 configure "command = /usr/local/sbin/save-vm lose"
 check "its success does not count if the view has ended" says 1 "no backup was made: the view" on "$second" vmtwin backup vm1
+configure "command = /usr/local/sbin/save-vm quote"
+check "root sees its errors" says 1 "login with s3cret" on "$second" vmtwin backup vm1
+check "... and what is published has only its exit code" lacks s3cret with_line 'exit code 7' on "$second" grep -rh 'exit code' /var/lib/vmtwin/outcomes
 configure "command = /usr/local/sbin/save-vm hang" "patience_s = 5"
 check "one that hangs is given up" says 1 "no progress for 5 s" on "$second" vmtwin backup vm1
 

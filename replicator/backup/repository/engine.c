@@ -24,6 +24,7 @@
 #include "base/os/spawn.h"
 #include "base/paths.h"
 #include "base/text/shell.h"
+#include "base/text/text.h"
 #include "protocol/link/link.h"
 
 #define POLL_MS 1000
@@ -277,6 +278,10 @@ static int judge(const struct engine_call *c, const char *name, struct vt_fail *
 	if (status == 0)
 		return 0;
 	char *stderr_text = engine_text(c->errors);
+	if (stderr_text && c->repository->conf.engine == BACKUP_COMMAND) {
+		vt_replace_control_chars(stderr_text);
+		fputs(stderr_text, stderr);
+	}
 	int rc = output_explain_failure(&c->repository->conf, backup_host_name(),
 					VT_WORD("%s has ended with %s %d", name,
 						WIFEXITED(status) ? "exit code" : "signal",

@@ -349,9 +349,13 @@ int output_explain_failure(const struct backup_conf *conf, const char *host, con
 {
 	char line[LINE_BYTES], quoted[UNKNOWN_BYTES], all[2 * LINE_BYTES] = "";
 	struct vt_fail advice;
-	const struct sign *sign = NULL;
-	if (conf->engine != BACKUP_COMMAND)
-		sign = find_sign(output, line);
+	/* Every account can read the reason, and a site's program may quote its own passwords. */
+	if (conf->engine == BACKUP_COMMAND)
+		return vt_fail(fail, -EIO,
+			       "%s; its errors were printed, at night to `journalctl -u "
+			       "vmtwin-backup` on %s",
+			       what, host);
+	const struct sign *sign = find_sign(output, line);
 	if (sign) {
 		backup_conf_censor(conf, line);
 		vt_text_line(quoted, QUOTED_BYTES, line);

@@ -59,7 +59,7 @@ static void failures_name_a_remedy(void **state)
 	    {"borg = /r", MOVED "no\nAborting.\nRepository access aborted", -EIO,
 	     "another address"},
 	    {"borg = /r", MOVED "yes\nOSError: [Errno 5] Input/output error", -EUCLEAN, "--check"},
-	    {"command = /save", "No space left on device", -EIO, "it: No space"},
+	    {"command = /save", "No space left on device", -EIO, "it; its errors were printed"},
 	};
 	static struct backup_conf conf;
 	struct vt_fail why;
