@@ -7,7 +7,7 @@ vmtwin-alert.conf - where vmtwin sends its alerts
 # DESCRIPTION
 
 *vmtwin-watch*(8) reads /etc/vmtwin/alert.conf, and reads it again as soon as it changes. Write the same file on both hosts, and run *vmtwin
-alert --test* on both. Only root needs to read it: use *chmod 600* if a URL in it has a token.
+alert --test* on both. Its URLs may have tokens, so the service takes the rights of group and others from the file.
 
 Each line is _key_ = _value_, in UTF-8. Empty lines and lines starting with # are ignored. If the file has an error, that is logged, the
 previous settings stay in force until the service is restarted, and *vmtwin check* shows the line.

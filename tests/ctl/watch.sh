@@ -76,6 +76,10 @@ test_nagios() {
 	state 0 '.units += [.units[0] | .unit = "vm2" | .health = {colour: "orange", host: "h1", text: "a | b\nc"}]'
 	expect 1 'VMTWIN WARNING - 1 of 2 green; vm2 on h1: a / b c | units=2' anybody status --nagios
 	expect 0 'VMTWIN OK' anybody status --nagios vm1
+	for cause in space backup repository drill; do
+		state 0 ".alarms = [{cause: \"$cause\", unit: \"vm1\", text: \"it is $cause\"}]"
+		expect 1 "VMTWIN WARNING - 1 of 1 green; it is $cause" anybody status --nagios
+	done
 	state 0 '.hosts[1] += {heard: true, vmtwind: false}'
 	expect 1 'vmtwind on h1 does not answer' anybody status --nagios
 	state 0 '.hosts[0] += {heard: true, vmtwind: true, pacemaker: true, alerts: {misconfigured: true}}'
@@ -143,6 +147,8 @@ test_watch() {
 	(umask 077 && exec "$build/vmtwin-watch" 2>"$work/log") &
 	holders+=($!)
 	check "its state shows that vmtwind has never answered" wait_for 30 state_says '.time == 0 and .hosts[0].alerts.targets == 1'
+	chmod 644 /etc/vmtwin/alert.conf
+	check "only root reads the targets" wait_for 30 denies "${as_stranger[@]}" cat /etc/vmtwin/alert.conf
 	expect 2 'vmtwind does not answer' anybody status --nagios
 	expect 1 'another vmtwin-watch runs' "$build/vmtwin-watch"
 	check "a damaged history is kept" grep -q events /var/lib/vmtwin/events.json.unread

@@ -5,6 +5,7 @@
 #include <errno.h>
 #include <string.h>
 #include <sys/param.h>
+#include <sys/stat.h>
 
 #include "base/text/json_read.h"
 #include "base/paths.h"
@@ -19,12 +20,23 @@ static bool is_sending(const struct watch_post *p)
 	return false;
 }
 
+/* Targets have passwords and tokens, and a shell or a playbook makes a file that all can read. */
+static void close_file(void)
+{
+	struct stat st;
+	if (stat(VT_ALERT_CONF, &st) == 0 && (st.st_mode & (S_IRWXG | S_IRWXO)) &&
+	    chmod(VT_ALERT_CONF, st.st_mode & S_IRWXU) == 0)
+		vt_log(VT_INFO, NULL,
+		       VT_ALERT_CONF " was open to other accounts, and is root's now");
+}
+
 /* A file with an error changes nothing. */
 void watch_post_configure(struct watch *w)
 {
 	struct watch_post *p = &w->post;
 	struct alarm_host_report *own = &w->report[0];
 	struct vt_fail fail = {0};
+	close_file();
 	uint64_t signature = watch_file_signature(VT_ALERT_CONF, 0);
 	if (signature == p->conf_signature || is_sending(p))
 		return;
