@@ -89,7 +89,7 @@ Where a command takes an existing _UNIT_, the name of its VM is accepted too. If
 		The fence agent, and further options for it. An empty value removes an option. Default: fence_ipmilan with lanplus=1.
 
 	*--password-file* _FILE_
-		The password that the account hacluster gets. It is needed only if pcs is not yet authenticated on both hosts.
+		For a new pair in a script: a password that is the same on both hosts. The account hacluster has it until the cluster runs.
 
 	*--cluster* _NAME_, *--ring* _ADDRESS_,_ADDRESS_
 		*--cluster* names a new cluster. *--ring* gives the two hosts' addresses in a further network, which is preferred to the
@@ -104,7 +104,7 @@ Where a command takes an existing _UNIT_, the name of its VM is accepted too. If
 		*--no-test-fencing*, the test is not offered.
 
 	*--dry-run*, *--yes*
-		*--dry-run* only checks, and prints the plan. With *--yes*, the command asks for nothing but passwords.
+		*--dry-run* only checks, and prints the plan. With *--yes*, the command asks only for what lets it log in.
 
 # JOBS
 
@@ -501,7 +501,7 @@ revert or restore that has begun to replace files.
 
 *status* [_UNIT_] *--nagios*
 	Prints one line with performance data, as a plug-in of Nagios, Icinga and the like. Any account may run it. The exit code is 0 if all units
-	are green. It is 1 if a unit is orange, space runs out, a spare part has failed, or alerts cannot be sent. It is 2 if a unit is red, or
+	are green. It is 1 if a unit is orange, an alarm is open, a spare part has failed, or alerts cannot be sent. It is 2 if a unit is red, or
 	vmtwind does not answer. It is 3 if there is no such unit, the state is old, or the usage is wrong.
 
 *metrics* [*--output* _FILE_]

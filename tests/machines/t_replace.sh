@@ -26,6 +26,16 @@ need "PRIM and SECOND green" becomes_green 300
 need "host1 has borg and a share" prepare_backups host1
 need "and a repository" type_line host1 "echo 'borg = $repository' >/etc/vmtwin/backup.conf && vmtwin backup --init"
 need "the VM writes" goes_on 10 120 # or its start after the move would count as one of the scenario
+scenario "a site of an earlier release is closed"
+need "$scenario: hacluster has a password" on_both bash -c 'echo hacluster:x | chpasswd'
+need "$scenario: the vote needs no TLS" on_both sed -i '/tls: required/d' /etc/corosync/corosync.conf
+need "$scenario: ... as it runs" on_both bash -c 'corosync-cfgtool -R && systemctl restart corosync-qdevice'
+need "$scenario: pcs on host1 has forgotten its logins" on host1 pcs host deauth
+check "$scenario: check warns" says 0 'hacluster has a password.*without TLS' host host1 'vmtwin check | tr -d "\n"'
+type_step "$scenario" both "vmtwin setup --yes" || exit 1
+for host in host1 host2; do check "$scenario: $host" is_closed $host; done
+settled
+check "$scenario: the VM never stopped" same_vm
 scenario "lost host replaced"
 need "$scenario: host2 and its disk are gone" lose_host2
 need "$scenario: host1 goes on alone" wait_for 120 is_alone
@@ -47,7 +57,7 @@ while read -r -u 4 step where command; do
 	need "the network that the VM uses" host host2 "virsh net-start default && virsh net-autostart default"
 done 4< <(readme_steps "$repo/docs/guide/REPLACE-HOST.md" | own_words)
 check "$scenario: all lines of the page were found" test "$typed" = 5
-for host in host1 host2; do check "$scenario: pcs on $host may use both hosts" on $host pcs pcsd status; done
+for host in host1 host2; do check "$scenario: pcs on $host may use both hosts, and nobody else" is_closed $host; done
 need "$scenario: host2 gets borg and the share" prepare_backups host2
 check "$scenario: it makes a backup with the settings that it has fetched" type_line host2 "vmtwin backup && vmtwin check"
 check "$scenario: it lists both points" has_points 2 host2

@@ -60,6 +60,7 @@ static const struct {
     {"quorum.device", "model", AT(device_model), CONFIG_WORD_MAX},
     {"quorum.device.heuristics", "mode", AT(heuristics), CONFIG_WORD_MAX},
     {"quorum.device.net", "algorithm", AT(algorithm), CONFIG_WORD_MAX},
+    {"quorum.device.net", "tls", AT(device_tls), CONFIG_WORD_MAX},
     {"quorum.device.net", "host", AT(device_host), CONFIG_NAME_MAX},
 };
 
@@ -314,4 +315,9 @@ const struct config_node *config_corosync_node(const struct config_corosync *con
 			return n;
 	}
 	return NULL;
+}
+
+bool config_corosync_requires_tls(const struct config_corosync *conf)
+{
+	return strcasecmp(conf->device_tls, "required") == 0;
 }

@@ -39,7 +39,7 @@ struct config_corosync {
 	uint32_t expected_votes;
 	bool device;
 	char device_model[CONFIG_WORD_MAX], algorithm[CONFIG_WORD_MAX],
-	    device_host[CONFIG_NAME_MAX];
+	    device_host[CONFIG_NAME_MAX], device_tls[CONFIG_WORD_MAX];
 	uint32_t device_timeout_ms, device_sync_ms, device_votes;
 	/* totem.crypto_*; "": not given, then off */
 	char cipher[CONFIG_WORD_MAX], hash[CONFIG_WORD_MAX], secauth[CONFIG_WORD_MAX];
@@ -68,5 +68,7 @@ struct vt_cluster_timing config_corosync_timing(const struct config_corosync *co
 /* Returns the node with that Pacemaker name (its name, else its ring0_addr), or NULL. */
 const struct config_node *config_corosync_node(const struct config_corosync *conf,
 					       const char *name);
+/* Returns true if the quorum device's vote is accepted only over TLS. */
+bool config_corosync_requires_tls(const struct config_corosync *conf);
 
 #endif

@@ -445,6 +445,21 @@ void host_check_crypto(const struct host_audit *j)
 			       hash ? "encrypted" : "signed");
 }
 
+static void check_access(const struct host_audit *j)
+{
+	const struct config_corosync *c = j->f->corosync;
+	if (j->host->system.account_is_open)
+		report_finding(j->out, FINDING_WARNING,
+			       "hacluster has a password, and whoever knows or guesses it is root "
+			       "from the network; pcs needs it no longer: `passwd --lock "
+			       "hacluster`");
+	if (c->device && !config_corosync_requires_tls(c))
+		report_finding(j->out, FINDING_WARNING,
+			       "the quorum device's vote is accepted without TLS, so anybody in "
+			       "its "
+			       "network could give it; run `vmtwin setup` on both hosts");
+}
+
 static void check_alerts(const struct host_audit *j)
 {
 	const struct host_system *s = &j->host->system;
@@ -516,6 +531,7 @@ void host_check(const struct config_facts *f, const struct host_inventory *host,
 	host_check_paths(&j);
 	host_check_ports(&j);
 	host_check_crypto(&j);
+	check_access(&j);
 	host_check_disks(&j);
 	host_check_drbd(&j);
 	host_check_domains(&j);

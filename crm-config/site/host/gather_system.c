@@ -5,6 +5,7 @@
  */
 #include <errno.h>
 #include <fcntl.h>
+#include <shadow.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -55,6 +56,12 @@ static void inspect_watchdog(const struct host_ask *a)
 		a->host->system.watchdog_error = errno;
 	else if (!S_ISCHR(st.st_mode))
 		a->host->system.watchdog_error = ENODEV;
+}
+
+static void inspect_account(struct host_system *s)
+{
+	const struct spwd *entry = getspnam("hacluster");
+	s->account_is_open = entry && entry->sp_pwdp[0] != '!' && entry->sp_pwdp[0] != '*';
 }
 
 static void inspect_alerts(struct host_system *s)
@@ -227,6 +234,7 @@ void host_ask_system(const struct host_ask *a, unsigned number)
 	inspect_clock(s);
 	inspect_watchdog(a);
 	inspect_alerts(&a->host->system);
+	inspect_account(&a->host->system);
 	inspect_backups(&a->host->system, a->host->own.backup_conf);
 	inspect_services(s);
 	inspect_security(s);

@@ -67,6 +67,7 @@ struct host_system {
 	enum tristate alerts, sendmail, watched;
 	char alert_error[512];
 	char backup_error[512];	 /* why no backup could be made */
+	bool account_is_open;	 /* hacluster's password is not locked */
 	enum tristate firewalld; /* firewalld is running */
 	/* nftables' rules for incoming packets drop or reject something */
 	enum tristate nft_filters;

@@ -232,8 +232,9 @@ static int check_fencing(struct setup *s)
 			  "a host that fails could not be fenced; give --quorum-device MACHINE "
 			  "(the best), --witness ADDRESS, or a --bmc for each host%s",
 			  s->here != SETUP_PAIR && s->there == SETUP_UNKNOWN
-			      ? ". If this host replaces a lost one, give the password that "
-				"hacluster has on the other host"
+			      ? ". If this host replaces a lost one, it must be able to log in to "
+				"the "
+				"other host by ssh; on a terminal, leave --yes out"
 			      : "");
 }
 

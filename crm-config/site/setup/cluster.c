@@ -24,12 +24,15 @@ static int wait_for_person(struct setup *s, int (*done)(struct setup *s))
 
 static int peer_has_password(struct setup *s)
 {
+	/* On a host whose pcs still has its logins, vmtwin setup sets no password. */
+	if (s->running)
+		setup_errand(s, "setup-open");
 	if (setup_inspect_peer(s) < 0)
 		return -EINVAL;
 	if (s->there == SETUP_UNKNOWN)
 		return vt_fail(&s->fail, -EAGAIN,
-			       "%s does not accept this password of hacluster: vmtwin setup has "
-			       "not run there, or was given another one",
+			       "%s does not accept this host's login: vmtwin setup has not run "
+			       "there, or was given another password",
 			       s->peer);
 	if (s->there == SETUP_DEBIAN)
 		return vt_fail(&s->fail, -EAGAIN, "vmtwin setup has not run on %s", s->peer);
@@ -38,7 +41,8 @@ static int peer_has_password(struct setup *s)
 
 int setup_authorise(struct setup *s)
 {
-	if (wait_for_person(s, peer_has_password) < 0)
+	/* A setup on the other host may have locked this host's password meanwhile. */
+	if (wait_for_person(s, peer_has_password) < 0 || setup_set_password(s) < 0)
 		return -EINVAL;
 	return setup_run(s, s->password,
 			 PCS("host", "auth", s->host[0], s->host[1], "-u", "hacluster"));
@@ -92,8 +96,7 @@ int setup_start_cluster(struct setup *s)
 		if (has_run)
 			return setup_fail(s,
 					  "%s has no cluster; to let it join this one, run `vmtwin "
-					  "setup %s %s` there, with the password that hacluster "
-					  "has here",
+					  "setup %s %s` there",
 					  s->peer, s->host[0], s->host[1]);
 		if (setup_run(s, NULL, PCS("cluster", "sync")) < 0)
 			return -EIO;
@@ -106,6 +109,16 @@ int setup_start_cluster(struct setup *s)
 		return 0;
 	return setup_fail(s, "the hosts do not find each other; a firewall must let UDP ports 5405 "
 			     "to 5412 through, and `corosync-cfgtool -s` shows the rings");
+}
+
+int setup_install_draft(struct setup *s)
+{
+	char text[VT_CONF_FILE_MAX];
+	if (vt_read_file(SETUP_DRAFT, text, sizeof text, &s->fail) < 0 ||
+	    setup_write(s, VT_COROSYNC_CONF, text, 0644) < 0 ||
+	    setup_run(s, NULL, PCS("cluster", "sync")) < 0)
+		return -EIO;
+	return setup_run(s, NULL, PCS("cluster", "reload", "corosync"));
 }
 
 int setup_both_are_online(struct setup *s)

@@ -4,6 +4,7 @@
  * its own signed there over ssh, and pcs only edits corosync.conf.
  */
 #include <corosync/votequorum.h>
+#include <glib.h>
 #include <unistd.h>
 
 #include "base/os/read_file.h"
@@ -15,7 +16,12 @@
 
 #define QNETD_PORT 5403
 #define VOTE_MS 120000
+#define RESTART_MS 30000
 #define CERTUTIL "/usr/sbin/corosync-qdevice-net-certutil"
+#define DEVICE_TOOL "/usr/sbin/corosync-qdevice-tool"
+/* Without it, an impostor that offers no TLS can give the vote. Debian 12's pcs lacks the option.
+ */
+#define REQUIRE_TLS "tls=required", "--force"
 #define QNETD_DB COROSYNC_DIR "/qnetd/nssdb"
 #define DB COROSYNC_DIR "/qdevice/net/nssdb"
 /* pcs deletes DB when it makes a cluster, so the certificate waits here. */
@@ -164,7 +170,7 @@ int setup_device_draft(struct setup *s)
 		return 0;
 	return setup_run(s, NULL,
 			 PCS("--corosync_conf", draft, "quorum", "device", "add", timeout,
-			     sync_timeout, "model", "net", host, "algorithm=ffsplit"));
+			     sync_timeout, "model", "net", host, "algorithm=ffsplit", REQUIRE_TLS));
 }
 
 int setup_device_add(struct setup *s)
@@ -212,6 +218,70 @@ int setup_device_start(struct setup *s)
 	    setup_run(s, NULL, PCS("cluster", "reload", "corosync")) < 0 ||
 	    setup_run(s, NULL, PCS("cluster", "enable", s->host[0], s->host[1])) < 0 ||
 	    setup_run(s, NULL, PCS("cluster", "start", s->host[0], s->host[1])) < 0)
+		return -EIO;
+	return setup_device_await(s);
+}
+
+/* ---- changes of a running device, which reads its settings only when it starts ----------------
+ */
+
+static int restart_device(struct setup *s)
+{
+	if (setup_try(s, NULL, SYSTEMCTL("restart", "corosync-qdevice")) == 0)
+		return 0;
+	return vt_fail(&s->fail, -EAGAIN,
+		       "corosync-qdevice does not start; see `journalctl -u corosync-qdevice`");
+}
+
+/* A shorter token takes the ring down for a moment, and the service cannot start then. */
+int setup_answer_vote(struct setup *s)
+{
+	return setup_wait(s, RESTART_MS, restart_device);
+}
+
+int setup_device_restart_on_peer(struct setup *s)
+{
+	if (setup_errand(s, "setup-vote") != 0)
+		return setup_fail(s, "corosync-qdevice was not restarted on %s: %s", s->peer,
+				  s->output);
+	return setup_device_await(s);
+}
+
+static bool device_reports(struct setup *s, const char *line_pattern)
+{
+	return setup_try(s, NULL, ARGV(DEVICE_TOOL, "-s", "-v")) == 0 &&
+	       g_regex_match_simple(line_pattern, s->output, G_REGEX_MULTILINE, 0);
+}
+
+bool setup_device_tls_is_due(struct setup *s)
+{
+	return s->corosync.device && (!config_corosync_requires_tls(&s->corosync) ||
+				      !device_reports(s, "^TLS:\\W+Required"));
+}
+
+static int device_uses_tls(struct setup *s)
+{
+	if (device_reports(s, "^TLS active:\\W+Yes"))
+		return 0;
+	return vt_fail(&s->fail, -EAGAIN,
+		       "the quorum device %s is used without TLS, so anybody could give its vote. "
+		       "Run `pcs quorum device remove`, and then `vmtwin setup --quorum-device %s` "
+		       "on both hosts",
+		       s->corosync.device_host, s->corosync.device_host);
+}
+
+/* This host's service is restarted last, so that the step stays due until both have the setting. */
+int setup_device_require_tls(struct setup *s)
+{
+	static const char draft[] = SETUP_DRAFT;
+	if (setup_wait(s, RESTART_MS, device_uses_tls) < 0)
+		return -EINVAL;
+	if (setup_device_draft(s) < 0 ||
+	    setup_run(s, NULL,
+		      PCS("--corosync_conf", draft, "quorum", "device", "update", "model",
+			  REQUIRE_TLS)) < 0 ||
+	    setup_install_draft(s) < 0 || setup_device_restart_on_peer(s) < 0 ||
+	    setup_answer_vote(s) < 0)
 		return -EIO;
 	return setup_device_await(s);
 }

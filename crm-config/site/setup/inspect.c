@@ -196,28 +196,6 @@ static int find_addresses(struct setup *s)
 	return setup_own_address(s, other, own);
 }
 
-static int get_password(struct setup *s)
-{
-	char again[SETUP_LINE_MAX];
-	const char *file = s->options.password_file, *option = "--password-file FILE";
-	if (!file && setup_may_ask(s))
-		puts("The hosts know each other by the password of the account hacluster.\n"
-		     "For a new pair, choose one, and give the same on both hosts.");
-	if (setup_secret(s, file, option, "hacluster", s->password) < 0 ||
-	    setup_inspect_peer(s) < 0)
-		return -EINVAL;
-	if (file || s->there != SETUP_UNKNOWN)
-		return 0;
-	printf("%s does not have this password yet. If vmtwin setup has run there already, it is\n"
-	       "the wrong one: press Ctrl-C. `passwd hacluster` there sets a new one.\n",
-	       s->peer);
-	if (setup_secret(s, NULL, option, "hacluster, once more", again) < 0)
-		return -EINVAL;
-	if (strcmp(again, s->password) != 0)
-		return setup_fail(s, "the two passwords differ");
-	return 0;
-}
-
 /* A wrong file name is not printed, because somebody may have given the password in its place. */
 static int find_files(struct setup *s)
 {
@@ -282,7 +260,5 @@ int setup_inspect_hosts(struct setup *s)
 		return -EINVAL;
 	s->authorised = s->here == SETUP_PAIR &&
 			setup_try(s, NULL, PCS("status", "pcsd", s->host[0], s->host[1])) == 0;
-	if (s->authorised)
-		return 0;
-	return get_password(s);
+	return setup_find_password(s);
 }

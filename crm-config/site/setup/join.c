@@ -1,12 +1,13 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * Lets a new host take the place of a lost one (docs/guide/REPLACE-HOST.md). The new host only
- * reads from the living host, whose copy of each unit is the good one.
+ * Lets a new host take the place of a lost one (docs/guide/REPLACE-HOST.md). The living
+ * host's copy of each unit is the good one.
  */
 #include <unistd.h>
 
 #include "base/os/dir.h"
 #include "base/os/read_file.h"
+#include "base/text/shell.h"
 #include "base/version.h"
 #include "crm-config/site/setup/setup.h"
 
@@ -83,20 +84,27 @@ static int create_units(struct setup *s, const char *option)
 	return 0;
 }
 
+void setup_ask_for_peers_account(struct setup *s)
+{
+	if (s->options.ssh_user || !setup_may_ask(s))
+		return;
+	const char *account =
+	    setup_ask("Account for ssh to %s that may use sudo (Enter: root):", s->peer);
+	s->options.ssh_user = account ? account : "root";
+}
+
 int setup_join_check(struct setup *s)
 {
 	printf("%s has the cluster already. This host joins it, and takes all settings from "
 	       "there.\n",
 	       s->peer);
-	if (!s->options.ssh_user && setup_may_ask(s))
-		s->options.ssh_user =
-		    setup_ask("Account for ssh to %s that may use sudo (Enter: root):", s->peer);
+	setup_ask_for_peers_account(s);
 	if (has_no_units(s) < 0 ||
 	    setup_ssh(s, s->peer,
 		      "tar -c -C / --ignore-failed-read etc/corosync etc/vmtwin etc/pacemaker",
 		      NULL, archive) < 0 ||
 	    setup_run(s, NULL, ARGV(TAR, "-x", "-f", archive, "-C", fetched)) < 0 ||
-	    fits_place(s) < 0)
+	    fits_place(s) < 0 || setup_derive_password(s, SETUP_SCRATCH VT_AUTHKEY) < 0)
 		return -EINVAL;
 	int rc = config_model_load(&s->model, SETUP_SCRATCH VT_SITE_CONF, SETUP_SCRATCH VT_UNIT_DIR,
 				   &s->fail);
@@ -122,6 +130,27 @@ int setup_join_files(struct setup *s)
 	    setup_flush(s) < 0 || setup_write(s, VT_COROSYNC_CONF, s->peer_corosync, 0644) < 0)
 		return -EIO;
 	return setup_run(s, NULL, SYSTEMCTL("restart", "vmtwind", "vmtwin-watch"));
+}
+
+/* This host cannot send errands before it is in the cluster. */
+static int run_errand_by_ssh(struct setup *s, const char *errand)
+{
+	return setup_ssh(s, s->peer, VT_WORD(VT_SETUP_PATH " --errand %s >&2", errand), NULL,
+			 "/dev/null");
+}
+
+int setup_join_authorise(struct setup *s)
+{
+	if (run_errand_by_ssh(s, "setup-open") < 0)
+		return -EIO;
+	return setup_authorise(s);
+}
+
+int setup_join_lock(struct setup *s)
+{
+	if (setup_answer_lock(s) < 0)
+		return -EIO;
+	return run_errand_by_ssh(s, "setup-lock");
 }
 
 int setup_join_start(struct setup *s)

@@ -10,7 +10,7 @@
 static const char help[] =
     "Usage: vmtwin setup [HOST1 HOST2] [OPTION...]\n\n"
     "Makes the cluster, its quorum device or witness, and its fencing, or adds what an\n"
-    "existing cluster lacks. Run it on both hosts: the one whose name sorts first waits\n"
+    "existing cluster lacks. Run it on both hosts; the one whose name sorts last shows a code\n"
     "for the other. On a blank host beside a living one, run it only there. On a terminal\n"
     "it asks for what it needs. If it was interrupted, run it again.\n\n"
     "  --quorum-device MACHINE    a third machine with corosync-qnetd and ssh (the best)\n"
@@ -22,7 +22,8 @@ static const char help[] =
     "  --bmc-password-file FILE   its password; HOST=FILE if the two differ\n"
     "  --bmc-agent AGENT          default fence_ipmilan\n"
     "  --bmc-option NAME=VALUE    a further option of that agent\n"
-    "  --password-file FILE       the password of hacluster, the same on both hosts\n"
+    "  --password-file FILE       for a new pair in a script: any password, the same on\n"
+    "                             both hosts. It is locked when the cluster runs\n"
     "  --ring ADDRESS,ADDRESS     the hosts' addresses on a further network, such as a\n"
     "                             direct cable; the data takes the first one, and the\n"
     "                             VMs are not paused while the switch is away\n"
@@ -33,7 +34,7 @@ static const char help[] =
     "  --test-fencing             reboot the other host by a fencing; no VM may run there\n"
     "  --no-test-fencing          do not offer that\n"
     "  --dry-run                  check and print the plan, change nothing\n"
-    "  --yes                      ask for nothing but passwords\n\n"
+    "  --yes                      ask only for what lets it log in\n\n"
     "Exit codes: 0 this host's part is done, 1 refused or failed, 64 wrong usage.\n";
 /* clang-format on */
 
@@ -79,7 +80,8 @@ static int answer(struct setup *s, const char *errand)
 	} errands[] = {{"setup-meet", setup_answer_meeting}, {"setup-boot", setup_answer_boot},
 		       {"setup-idle", setup_answer_idle},    {"setup-off", setup_answer_off},
 		       {"setup-fast", setup_answer_fast},    {"setup-normal", setup_answer_normal},
-		       {"setup-vote", setup_answer_vote}};
+		       {"setup-vote", setup_answer_vote},    {"setup-open", setup_answer_open},
+		       {"setup-lock", setup_answer_lock}};
 	for (size_t i = 0; i < sizeof errands / sizeof errands[0]; i++)
 		if (strcmp(errand, errands[i].name) == 0)
 			return errands[i].run(s);

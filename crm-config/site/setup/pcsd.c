@@ -32,9 +32,23 @@ static long call(struct setup *s, CURL *curl, const char *what)
 	return 0;
 }
 
-static int ask(struct setup *s, CURL *curl)
+int setup_judge_peer(struct setup *s, bool has_conf)
 {
 	static struct config_corosync conf; /* large */
+	if (has_conf && config_corosync_parse(&conf, s->peer_corosync,
+					      "the other host's corosync.conf", &s->fail) < 0)
+		return -EINVAL;
+	s->there = setup_judge_cluster(has_conf ? &conf : NULL, 0, s->self, s->peer);
+	if (s->there == SETUP_FOREIGN)
+		return setup_fail(s,
+				  "%s belongs to the cluster '%s', which is not that of these two "
+				  "hosts; see `pcs status` there",
+				  s->peer, conf.name);
+	return 0;
+}
+
+static int ask(struct setup *s, CURL *curl)
+{
 	char text[4 * SETUP_LINE_MAX], *password = curl_easy_escape(curl, s->password, 0);
 	snprintf(text, sizeof text, "username=hacluster&password=%s", password ? password : "");
 	curl_free(password);
@@ -47,17 +61,7 @@ static int ask(struct setup *s, CURL *curl)
 	long status = call(s, curl, "get_corosync_conf");
 	if (status != HTTP_OK && status != HTTP_NO_FILE)
 		return 0;
-	bool has = status == HTTP_OK && s->peer_corosync[0];
-	if (has && config_corosync_parse(&conf, s->peer_corosync, "the other host's corosync.conf",
-					 &s->fail) < 0)
-		return -EINVAL;
-	s->there = setup_judge_cluster(has ? &conf : NULL, 0, s->self, s->peer);
-	if (s->there == SETUP_FOREIGN)
-		return setup_fail(s,
-				  "%s belongs to the cluster '%s', which is not that of these two "
-				  "hosts; see `pcs status` there",
-				  s->peer, conf.name);
-	return 0;
+	return setup_judge_peer(s, status == HTTP_OK && s->peer_corosync[0]);
 }
 
 int setup_inspect_peer(struct setup *s)

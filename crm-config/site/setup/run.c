@@ -63,15 +63,30 @@ int setup_need_program(struct setup *s, const char *path, const char *package)
 
 /* Calls share a connection, so that a login's password is asked for once. */
 static int ssh(struct setup *s, const char *machine, const char *line, const char *input,
-	       int output)
+	       int output, bool may_ask)
 {
 	const char *shared = "ControlPath=" VT_RUN_DIR "/ssh-%C";
 	return run_with(s, input, output,
-			ARGV(SSH, "-o", isatty(STDIN_FILENO) ? "BatchMode=no" : "BatchMode=yes",
-			     "-o", "ConnectTimeout=20", "-o", "ControlMaster=auto", "-o",
+			ARGV(SSH, "-o", may_ask ? "BatchMode=no" : "BatchMode=yes", "-o",
+			     "ConnectTimeout=20", "-o", "ControlMaster=auto", "-o",
 			     "ControlPersist=120", "-o", shared, "-l",
 			     s->options.ssh_user ? s->options.ssh_user : "root", "--", machine,
 			     line));
+}
+
+static int create(const char *path)
+{
+	return open(path, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0600);
+}
+
+bool setup_ssh_unasked(struct setup *s, const char *machine, const char *line, const char *output)
+{
+	int fd = create(output);
+	if (fd < 0)
+		return false;
+	int code = ssh(s, machine, line, NULL, fd, false);
+	close(fd);
+	return code == 0;
 }
 
 int setup_ssh(struct setup *s, const char *machine, const char *line, const char *input,
@@ -80,11 +95,12 @@ int setup_ssh(struct setup *s, const char *machine, const char *line, const char
 	enum { SUDO_REFUSES = 1, NO_LOGIN = 255 };
 	char command[4096], text[VT_CONF_FILE_MAX];
 	bool sudo = s->options.ssh_user && strcmp(s->options.ssh_user, "root") != 0;
+	bool may_ask = isatty(STDIN_FILENO);
 	int rc = setup_need_program(s, SSH, "openssh-client");
 	snprintf(text, sizeof text, "%s on %s (for sudo)", sudo ? s->options.ssh_user : "",
 		 machine);
 	if (rc == 0 && sudo && !s->sudo_password[0] &&
-	    ssh(s, machine, "sudo -k -n true", NULL, -1) == SUDO_REFUSES)
+	    ssh(s, machine, "sudo -k -n true", NULL, -1, may_ask) == SUDO_REFUSES)
 		rc = setup_secret(s, NULL, "an --ssh-user whose sudo needs none", text,
 				  s->sudo_password);
 	if (rc < 0)
@@ -92,10 +108,10 @@ int setup_ssh(struct setup *s, const char *machine, const char *line, const char
 	snprintf(command, sizeof command, "%ssh -ec '%s'", sudo ? "sudo -k -S -p '' " : "", line);
 	snprintf(text, sizeof text, "%s%s%s", s->sudo_password, s->sudo_password[0] ? "\n" : "",
 		 input ? input : "");
-	int fd = open(output, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0600);
+	int fd = create(output);
 	if (fd < 0)
 		return setup_fail(s, "cannot write %s: %s", output, strerror(errno));
-	int code = ssh(s, machine, command, text, fd);
+	int code = ssh(s, machine, command, text, fd, may_ask);
 	close(fd);
 	if (code == 0)
 		return 0;

@@ -13,6 +13,7 @@
  *   summary.c    the summary and the risks
  *   steps.c      the plan, and this host's own steps
  *   cluster.c    the steps for both hosts, by pcs
+ *   pairing.c    the password by which the hosts log in to each other
  *   bmc.c        BMCs and their passwords
  *   device.c     the quorum device
  *   join.c       a blank host beside a living one
@@ -88,8 +89,9 @@ struct setup {
 	struct config_corosync corosync; /* empty unless here is SETUP_PAIR */
 	struct config_cib cib;
 	struct vt_hostconf host_conf;
-	bool running;	 /* Pacemaker answers */
-	bool authorised; /* pcs may use both hosts */
+	bool running;	    /* Pacemaker answers */
+	bool authorised;    /* pcs may use both hosts */
+	bool has_made_code; /* as hacluster's password; a person carries it to the other host */
 	char peer_corosync[VT_CONF_FILE_MAX];
 	char peer_boot[SETUP_LINE_MAX]; /* the other host's boot id before a fencing */
 
@@ -153,6 +155,8 @@ int setup_need_program(struct setup *s, const char *path, const char *package);
  */
 int setup_ssh(struct setup *s, const char *machine, const char *line, const char *input,
 	      const char *output);
+/* Returns true if the line has succeeded there, as the login's account and with no question. */
+bool setup_ssh_unasked(struct setup *s, const char *machine, const char *line, const char *output);
 /*
  * Runs the errand `what` on the other host. Returns its exit code or a negative errno. s->output
  * gets its output, or the first line of the error.
@@ -207,6 +211,25 @@ int setup_need_port(struct setup *s, const char *address, unsigned port, const c
  * also if the login fails (SETUP_UNKNOWN), or -EINVAL, as for a cluster of other hosts.
  */
 int setup_inspect_peer(struct setup *s);
+/* Sets s->there from s->peer_corosync. Returns 0, or -EINVAL for a cluster of other hosts. */
+int setup_judge_peer(struct setup *s, bool has_conf);
+
+/* ---- pairing.c ---- */
+
+/*
+ * Sets s->password, and s->there as far as it can be known. It may ask for a code, or make one.
+ * Returns 0 or -EINVAL.
+ */
+int setup_find_password(struct setup *s);
+/* Gives s->password to this host's hacluster. Returns 0 or -EINVAL. */
+int setup_set_password(struct setup *s);
+/* Sets s->password from a file with the cluster's key. Returns 0 or -EINVAL. */
+int setup_derive_password(struct setup *s, const char *authkey);
+/* Errands: give hacluster that derived password, or lock it. They return 0 or -EINVAL. */
+int setup_answer_open(struct setup *s);
+int setup_answer_lock(struct setup *s);
+/* Locks it on both hosts. pcs keeps its logins. Returns 0, or a negative errno. */
+int setup_lock_passwords(struct setup *s);
 
 /* ---- inspect.c, choose.c, summary.c, steps.c ---- */
 
@@ -317,6 +340,14 @@ int setup_device_add(struct setup *s);
 int setup_device_start(struct setup *s);
 /* Waits until both hosts have the quorum device's vote. Returns 0, or -EAGAIN after 2 minutes. */
 int setup_device_await(struct setup *s);
+/* Errand: restarts corosync-qdevice. Returns 0, or -EAGAIN if that keeps failing for 30 s. */
+int setup_answer_vote(struct setup *s);
+/* Has the other host do that, and waits for the vote. Returns 0, or a negative errno. */
+int setup_device_restart_on_peer(struct setup *s);
+/* Returns true if the cluster has a quorum device whose vote it would accept without TLS. */
+bool setup_device_tls_is_due(struct setup *s);
+/* Changes that on both hosts, of which one always has the vote. Returns 0, or a negative errno. */
+int setup_device_require_tls(struct setup *s);
 
 /* ---- cluster.c ---- */
 
@@ -334,6 +365,8 @@ int setup_create_cluster(struct setup *s);
  * Starts the cluster on both hosts, and waits until both are online. Returns 0 or a negative errno.
  */
 int setup_start_cluster(struct setup *s);
+/* Makes SETUP_DRAFT the corosync.conf of both hosts, and has it reloaded. Returns 0 or -EIO. */
+int setup_install_draft(struct setup *s);
 /* Returns 0 if Pacemaker has both hosts online, else -EAGAIN. Suitable for setup_wait(). */
 int setup_both_are_online(struct setup *s);
 /*
@@ -388,8 +421,6 @@ int setup_time_corosync(struct setup *s);
 int setup_answer_fast(struct setup *s);
 /* Errand: writes `timing = normal` to this host's site file. Returns 0, or a negative errno. */
 int setup_answer_normal(struct setup *s);
-/* Errand: restarts corosync-qdevice. Returns 0, or -EAGAIN if that keeps failing for 30 s. */
-int setup_answer_vote(struct setup *s);
 /* Returns true if a worker on either host runs with another lease than its unit file gives. */
 bool setup_leases_differ(const struct setup *s);
 /* Returns true if workers may need a restart, for a new timing or to support pauses. */
@@ -404,6 +435,8 @@ int setup_restart_workers(struct setup *s);
 
 /* Returns true if this host is to join the other host's cluster, or has begun to. */
 bool setup_joins(const struct setup *s);
+/* Asks once for the account that logs in to the living host, if questions are allowed. */
+void setup_ask_for_peers_account(struct setup *s);
 /*
  * Fetches the living host's configuration over ssh, and checks that this host can replace the lost
  * one. Returns 0, or a negative errno.
@@ -416,6 +449,10 @@ int setup_join_check(struct setup *s);
 int setup_join_units(struct setup *s);
 /* Installs the fetched keys and settings, and restarts vmtwind. Returns 0, or a negative errno. */
 int setup_join_files(struct setup *s);
+/* Runs setup_authorise(), after giving the living host the derived password. */
+int setup_join_authorise(struct setup *s);
+/* Locks hacluster's password on both hosts. Returns 0, or a negative errno. */
+int setup_join_lock(struct setup *s);
 /* Starts the cluster here, and completes the join once both hosts are online. Returns 0 or -EIO. */
 int setup_join_start(struct setup *s);
 

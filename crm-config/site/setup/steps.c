@@ -120,13 +120,6 @@ static bool is_unauthorised(struct setup *s)
 	return !s->authorised;
 }
 
-static int set_password(struct setup *s)
-{
-	char line[SETUP_LINE_MAX + 16];
-	snprintf(line, sizeof line, "hacluster:%s\n", s->password);
-	return setup_run(s, line, ARGV("/usr/sbin/chpasswd"));
-}
-
 static bool has_no_cluster(struct setup *s)
 {
 	return s->here != SETUP_PAIR;
@@ -164,17 +157,20 @@ static const struct step {
     {PREPARES | JOINS, "have both copies of each VM compared once a month", timer_is_due,
      enable_timer},
     {PREPARES | JOINS, "remove Debian's empty cluster of one host", has_debians, remove_debians},
-    {PREPARES | JOINS, "set the password of hacluster", is_unauthorised, set_password},
+    {PREPARES | JOINS, "set the password of hacluster", is_unauthorised, setup_set_password},
 
     {JOINS, "make an empty copy of each unit", NULL, setup_join_units},
     {JOINS, "copy the cluster's keys and settings", NULL, setup_join_files},
-    {LEADS | JOINS, "let pcs use both hosts", is_unauthorised, setup_authorise},
+    {JOINS, "let pcs use both hosts", is_unauthorised, setup_join_authorise},
+    {JOINS, "lock the password of hacluster on both hosts", NULL, setup_join_lock},
     {JOINS, "join the cluster", NULL, setup_join_start},
 
+    {LEADS, "let pcs use both hosts", is_unauthorised, setup_authorise},
     {LEADS, "make the cluster", has_no_cluster, setup_create_cluster},
     {LEADS, "start the cluster on both hosts", start_is_due, setup_start_cluster},
     {LEADS, "tell the other host the timing", setup_wants_new_timing, setup_share_timing},
     {LEADS, "compare the settings with the other host's", NULL, setup_meet_peer},
+    {LEADS, "lock the password of hacluster on both hosts", NULL, setup_lock_passwords},
     {LEADS, "add the quorum device", setup_device_is_due, setup_device_add},
     {LEADS, "make sure that both hosts have its vote", has_device, setup_device_start},
     {LEADS, "configure the fence devices and their levels", setup_applies_first, setup_apply},
@@ -183,6 +179,8 @@ static const struct step {
     {LEADS, "renew the workers that need it: the VMs move live, and back",
      setup_worker_restart_is_due, setup_restart_workers},
     {LEADS, "lengthen corosync's times", setup_wants_normal_timing, setup_time_corosync},
+    {LEADS, "accept the quorum device's vote only over TLS", setup_device_tls_is_due,
+     setup_device_require_tls},
 };
 #define STEPS (sizeof steps / sizeof steps[0])
 
@@ -263,6 +261,8 @@ int setup_take_steps(struct setup *s)
 		printf("%s is prepared. The same command on %s does the rest%s:\n", s->self,
 		       s->peer, s->options.test ? ", and reboots this host" : "");
 		setup_print_command(s);
+		if (s->has_made_code)
+			printf("It asks for this code: %s\n", s->password);
 		return 0;
 	}
 	s->finished = true;

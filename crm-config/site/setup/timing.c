@@ -8,8 +8,6 @@
 #include "base/text/shell.h"
 #include "crm-config/site/setup/setup.h"
 
-#define RESTART_MS 30000
-
 static bool wants_timing(const struct setup *s, const char *timing)
 {
 	return s->here == SETUP_PAIR && s->options.timing && strcmp(s->options.timing, timing) == 0;
@@ -103,24 +101,9 @@ int setup_draft_times(struct setup *s)
 			     VT_WORD("sync_timeout=%u", t.device_sync_ms)));
 }
 
-static int restart_device(struct setup *s)
-{
-	if (setup_try(s, NULL, SYSTEMCTL("restart", "corosync-qdevice")) == 0)
-		return 0;
-	return vt_fail(&s->fail, -EAGAIN,
-		       "corosync-qdevice does not start; see `journalctl -u corosync-qdevice`");
-}
-
-/* A shorter token takes the ring down for a moment, and the service cannot start then. */
-int setup_answer_vote(struct setup *s)
-{
-	return setup_wait(s, RESTART_MS, restart_device);
-}
-
 /* corosync-qdevice reads its times only when it starts. Two hosts have quorum without it. */
 int setup_time_corosync(struct setup *s)
 {
-	char text[VT_CONF_FILE_MAX];
 	if (setup_wants_normal_timing(s) && setup_leases_differ(s))
 		return setup_fail(s, "the units still run with short leases; see above how to "
 				     "renew their workers");
@@ -130,18 +113,11 @@ int setup_time_corosync(struct setup *s)
 	if (s->corosync.device && setup_errand(s, "can-pause") != 0)
 		return setup_fail(s, "%s cannot change the times of its quorum device: %s", s->peer,
 				  s->output);
-	if (setup_device_draft(s) < 0 || setup_draft_times(s) < 0 ||
-	    vt_read_file(SETUP_DRAFT, text, sizeof text, &s->fail) < 0 ||
-	    setup_write(s, VT_COROSYNC_CONF, text, 0644) < 0 ||
-	    setup_run(s, NULL, PCS("cluster", "sync")) < 0 ||
-	    setup_run(s, NULL, PCS("cluster", "reload", "corosync")) < 0)
+	if (setup_device_draft(s) < 0 || setup_draft_times(s) < 0 || setup_install_draft(s) < 0)
 		return -EIO;
 	if (!s->corosync.device)
 		return 0;
 	if (setup_answer_vote(s) < 0)
 		return -EIO;
-	if (setup_errand(s, "setup-vote") != 0)
-		return setup_fail(s, "corosync-qdevice was not restarted on %s: %s", s->peer,
-				  s->output);
-	return setup_device_await(s);
+	return setup_device_restart_on_peer(s);
 }

@@ -469,6 +469,8 @@ static const struct errand_row {
     {"setup-fast", for_setup, SITE, true},
     {"setup-normal", for_setup, SITE, true},
     {"setup-vote", for_setup, SITE, true},
+    {"setup-open", for_setup, SITE, true},
+    {"setup-lock", for_setup, SITE, true},
     {"begin", begin, WORDS, true},
     {"follow", follow, HOST, false},
     {"interrupt", interrupt, HOST, false},

@@ -23,10 +23,14 @@ script_prepare() { # HOST
 		host host3 'mkdir -p .ssh && grep ^ssh- >>.ssh/authorized_keys'
 }
 
+code_shown() { sed -n 's/^It asks for this code: //p' "$lab_dir/host2.dialogue" | grep .; }
+
 setup_answer() { # QUESTION
 	case $1 in
 	"Password of host"?"'s BMC: ") answer=$bmc_password ;;
 	"Password of "*": " | *"'s password: ") answer=$password ;;
+	"Code that host2 shows: ") answer=$(wait_for 900 code_shown >/dev/null; code_shown) ;;
+	"Does host"?" have the cluster already"*"[y/N] ") answer=$(quiet_on host1 test -e /etc/corosync/authkey && echo y || echo n) ;;
 	"Address of host"?"'s BMC"*"): ") answer=$(bmc_address "${1:11:5}") ;;
 	"Addresses on such a cable"*"): ") answer='' ;;
 	"Account in the BMCs: ") answer='admin' ;;
@@ -61,6 +65,12 @@ warns_only_of_alerts() { # HOST
 	said=$(on "$1" vmtwin check) || { echo "$said"; return 1; }
 	grep -q '^warning  *alerts: this host would tell nobody' <<<"$said" &&
 		! grep '^warning' <<<"$said" | grep -vE '^warning +(alerts:|clock: not synchronised|delays within|network default .* is NAT|host. may stay off|.*: (an answer takes|a write of 4 KiB|/run/world/guest/))'
+}
+
+# pcs has its logins, no password opens pcsd, and the vote needs TLS.
+is_closed() { # HOST
+	on "$1" pcs pcsd status && says 0 '^hacluster L ' on "$1" passwd --status hacluster &&
+		says 0 '^TLS:\s+Required' on "$1" corosync-qdevice-tool -s -v
 }
 
 # strace sees each command line that a monitor of the other host's BMC starts.

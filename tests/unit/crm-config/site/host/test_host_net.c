@@ -123,11 +123,25 @@ static void test_crypto(void **state)
 	assert_true(has_ok("encrypted and signed"));
 }
 
+static void test_access(void **state)
+{
+	host.system.account_is_open = true;
+	only(FINDING_WARNING, "hacluster has a password");
+	well(state);
+	corosync.device = true;
+	text(corosync.device_tls, "on");
+	only(FINDING_WARNING, "accepted without TLS");
+	text(corosync.device_tls, "required");
+	judge();
+	for (unsigned i = 0; i < found.count; i++)
+		assert_int_equal(found.list[i].severity, FINDING_OK);
+}
+
 int main(void)
 {
 	static const struct CMUnitTest tests[] = {
 	    CASE(test_names), CASE(test_line),	 CASE(test_quality),
-	    CASE(test_ports), CASE(test_crypto),
+	    CASE(test_ports), CASE(test_crypto), CASE(test_access),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }
