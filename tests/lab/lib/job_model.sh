@@ -156,8 +156,9 @@ both_are_back() {
 	quiet_on host1 pgrep -x vmtwin-errands && quiet_on host2 pgrep -x vmtwin-errands &&
 		quiet_on host1 timeout 15 crm_mon -1 --output-as=xml | grep -c '<node .* online="true" .* pending="false" unclean="false"' | grep -qx 2
 }
-# A live move outlasts a killed job, as a command of its own.
-no_job_runs() { denies on host1 pgrep -x 'vmtwin(-job)?' && denies on host2 pgrep -x 'vmtwin(-job)?'; }
+# A live move outlasts a killed job, as a command of its own. One that nobody follows any more ends as a zombie.
+no_job_runs_on() { denies on "$1" pgrep --runstates D,R,S,T -x 'vmtwin(-job)?'; } # HOST
+no_job_runs() { no_job_runs_on host1 && no_job_runs_on host2; }
 
 # Does what unprotect has said.
 runs_as_ordinary_vm() {
