@@ -17,5 +17,5 @@ outlast $((2 * lease_ms))
 check "the guest is still paused" is_held "$primary"
 check "the other host has not started it" qemu_gone "$(other "$primary")"
 need "the switch returns, and the guest writes" switch_returns
-check "the same boot goes on, on the same host" test "$(boots) $(vm_host)" = "$starts $primary"
+check "the same boot goes on, on the same host" goes_on_as "$starts" "$primary"
 check "$(verdict)" nothing_lost

@@ -13,6 +13,15 @@ is_held() { grep -qs '^State:.T' /proc/"$(qemu_of "$1")"/task/*/status; } # HOST
 switch_goes() { lab cut "$lab_name" all both && wait_for $((lease_ms / 1000 + 10)) is_held "$1"; } # THE-VM'S-HOST
 switch_returns() { lab mend "$lab_name" all && becomes_green 180 && goes_on 10 120; }
 
+# Says who has ended the guest if not.
+goes_on_as() { # BOOTS HOST
+	[ "$(boots) $(vm_host)" != "$1 $2" ] || return 0
+	echo "boot $(boots) runs on $(vm_host)"
+	grep -hE 'Actions:|Scheduling node .* for fencing|Unexpected result' "$lab_dir"/hosts/host?/log/pacemaker/pacemaker.log | sort | tail -n 20
+	quiet_on "$2" vmtwin log vm1 | tail -n 50
+	return 1
+}
+
 outlasts_ten_minutes() {
 	local starts lines
 	starts=$(boots) lines=$(wc -l <"$console")
