@@ -131,7 +131,7 @@ holds_one_of() { # CONTENT...
 fingerprint() {
 	local host
 	host=$(vm_host) || return
-	echo "$host $(boots)"
+	echo "$host $(on "$host" cat /run/libvirt/qemu/vm1.pid)" # a guest that has just been started may not have said so yet
 	on "$host" cibadmin --query --scope resources
 	on "$host" cibadmin --query --scope constraints
 	on "$host" find "$vm_dir" "$unit_files" -not -name '.*' | sort
