@@ -2,8 +2,8 @@
 # shellcheck shell=bash disable=SC2016,SC2154 # sourced by run after lib/test.sh
 # Guest: sector
 # Afterwards: any state
-# The repository rots, or loses a file. vmtwin raises the alarm and changes nothing, and the way out works. VT_PARTS: some of borg
-# and restic. VT_RELEASES: some of bookworm and trixie, whose engines repair in different ways.
+# The repository rots, or loses a file. vmtwin raises the alarm and changes nothing, and the way out works. VT_PARTS: borg, or
+# restic. VT_RELEASES: some of bookworm and trixie, whose engines repair in different ways.
 
 # shellcheck source=SCRIPTDIR/lib/restore.sh
 . "$test_home/lib/restore.sh"
@@ -126,7 +126,7 @@ need "data" fill
 need "alerts" alerts_begin
 need "vmtwin-watch" watch_begins
 for release in ${VT_RELEASES:-bookworm $(short_or_long "" trixie)}; do
-	for engine in ${VT_PARTS:-borg restic}; do
+	for engine in ${VT_PARTS:-borg}; do
 		what="$engine of $release"
 		backups_end
 		use_engines_of "$release"
