@@ -16,6 +16,8 @@
 #define VT_ALERT_CONF VT_CONF_DIR "/alert.conf"	  /* vmtwin-alert.conf(5) */
 #define VT_BACKUP_CONF VT_CONF_DIR "/backup.conf" /* vmtwin-backup.conf(5) */
 #define VT_BACKUP_PASSWORD VT_CONF_DIR "/backup.password"
+/* With this file, VMs move live although their QEMU may corrupt their memory in that. */
+#define VT_UNSAFE_LIVE VT_CONF_DIR "/unsafe-live-moves"
 #define VT_CACHE_DIR "/var/cache/vmtwin" /* of borg and restic */
 /* What everybody may read: docs/reference/STATE.md. */
 #define VT_STATE_DIR "/run/vmtwin-watch"

@@ -28,7 +28,8 @@ static const char *const key_name[KEYS] = {"alert",	 "from",  "heartbeat",
 struct parser {
 	struct vt_alertconf conf;
 	const char *path;
-	unsigned seen[KEYS]; /* the line that set it, 0: none */
+	unsigned seen[KEYS];  /* the line that set it, 0: none */
+	uint64_t value[KEYS]; /* the hash of its value */
 };
 
 static const struct vt_key *row_of(const char *key)
@@ -182,6 +183,7 @@ static int take_pair(void *ctx, unsigned line, const char *key, const char *valu
 {
 	struct parser *p = ctx;
 	struct vt_fail why = {0};
+	uint64_t hash = XXH3_64bits(value, strlen(value));
 	unsigned k = 0;
 	while (k < KEYS && strcmp(key, key_name[k]) != 0)
 		k++;
@@ -193,12 +195,16 @@ static int take_pair(void *ctx, unsigned line, const char *key, const char *valu
 			"unknown key '%.64s'; known: alert, from, heartbeat, patience_s, proxy, "
 			"no_proxy",
 			key);
+	else if (p->seen[k] && p->value[k] == hash)
+		return 0; /* it was appended on both hosts, which share the file */
 	else if (k != K_ALERT && p->seen[k])
 		vt_fail(&why, -EINVAL, "'%s' is already set in line %u", key, p->seen[k]);
-	else if (set_key(&p->conf, (enum key)k, value, &why) == 0)
-		p->seen[k] = line;
-	if (why.code)
+	else
+		set_key(&p->conf, (enum key)k, value, &why);
+	if (k == KEYS || why.code)
 		return vt_fail(fail, -EINVAL, "%s:%u: %s", p->path, line, why.text);
+	p->seen[k] = line;
+	p->value[k] = hash;
 	return 0;
 }
 
@@ -235,6 +241,11 @@ int vt_alertconf_parse(struct vt_alertconf *conf, const char *text, const char *
 	}
 	*conf = p.conf;
 	return 0;
+}
+
+int vt_alertconf_pairs(const char *text, vt_conf_pair pair, void *ctx)
+{
+	return vt_conf_parse(text, "", row_of, pair, ctx, &(struct vt_fail){0});
 }
 
 int vt_alertconf_load(struct vt_alertconf *conf, const char *path, struct vt_fail *fail)

@@ -5,6 +5,7 @@
 
 #include <stdint.h>
 
+#include "base/conf/conffile.h"
 #include "base/log.h"
 
 #define VT_TARGETS_MAX 4
@@ -44,5 +45,7 @@ int vt_alertconf_parse(struct vt_alertconf *conf, const char *text, const char *
  * Returns 0, or a negative errno with a message in fail.
  */
 int vt_alertconf_load(struct vt_alertconf *conf, const char *path, struct vt_fail *fail);
+/* Calls `pair` for each key and value of a valid text, in their plain form. Returns 0. */
+int vt_alertconf_pairs(const char *text, vt_conf_pair pair, void *ctx);
 
 #endif

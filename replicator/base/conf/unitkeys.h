@@ -41,7 +41,7 @@ UNIT_KEY("lease_ms", lease_ms, MS, AT_START, VT_KEY_NUMBER(5000, 600000),
 UNIT_KEY("outdate_timeout_ms", outdate_timeout_ms, MS, AT_START, VT_KEY_NUMBER(1000, 60000),
 	 .preset = "5000", .fast = VT_FAST_OUTDATE_MS, .always_written = true)
 UNIT_KEY("allow_unfenced", allow_unfenced, WORDS, NOW,
-	 VT_KEY_CHOICE("must be yes or no", "no", "yes"), .preset = "no")
+	 VT_KEY_CHOICE("must be yes or no", "no", "yes"), .preset = "no", .of_network = true)
 UNIT_KEY("failover", manual_failover, WORDS, AT_START,
 	 VT_KEY_CHOICE("must be auto or manual", "auto", "manual"), .preset = "auto")
 UNIT_KEY("resync_max_mbps", resync_max_mbps, WORDS, NOW, VT_KEY_NUMBER(0, 1000000), .preset = "0",
@@ -85,7 +85,8 @@ VM_KEY("on_guest_shutdown", stay_off, WORDS, NOW,
 VM_KEY("guest_check", guest_check, WORDS, NOW,
        VT_KEY_CHOICE("must be off, agent or watchdog", "off", "agent", "watchdog"), .preset = "off")
 VM_KEY("guest_timeout", guest_timeout_s, SECONDS, NOW, VT_KEY_NUMBER(10, 3600), .preset = "120")
-VM_KEY("require_ping", ping, LIST, NOW, .read = MODEL(read_ping), .choices = {"none"})
+VM_KEY("require_ping", ping, LIST, NOW, .read = MODEL(read_ping), .choices = {"none"},
+       .of_network = true)
 VM_KEY("storage", conf.drbd, WORDS, FIXED,
 	 VT_KEY_CHOICE("must be vmtwin or drbd", "vmtwin", "drbd"))
 VM_KEY("drbd_device", drbd_device, WORDS, FIXED, VT_KEY_TEXT(MODEL(drbd_device_fault)))

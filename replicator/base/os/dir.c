@@ -104,3 +104,15 @@ void vt_unit_files_free(char **names, int count)
 		free(names[i]);
 	free(names);
 }
+
+int dir_flush(const char *path)
+{
+	int fd = open(path, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+	if (fd < 0)
+		return -errno;
+	int rc = 0;
+	if (fsync(fd) < 0)
+		rc = -errno;
+	close(fd);
+	return rc;
+}

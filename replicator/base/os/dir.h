@@ -40,6 +40,9 @@ bool vt_dir_next(struct vt_dir_entry *e);
 /* Closes the iterator's directory, if it is open. VT_DIR_EACH calls this by itself. */
 void vt_dir_close(struct vt_dir_entry *e);
 
+/* Makes the directory's entries durable. Returns 0, or a negative errno. */
+int dir_flush(const char *path);
+
 /*
  * Returns true if path is dir or lies below it, by comparing the strings. Both must be absolute;
  * only dir may end with '/'.

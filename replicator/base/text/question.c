@@ -4,6 +4,9 @@
 #include <stdarg.h>
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
+
+#include "base/text/shell.h"
 #include <strings.h>
 
 #include "base/conf/conffile.h"
@@ -31,4 +34,19 @@ bool vt_ask_yes_no(FILE *out, enum vt_default_answer by_default, const char *fmt
 	bool yes = getline(&line, &cap, stdin) >= 0 && means_yes(line, by_default);
 	free(line);
 	return yes;
+}
+
+const char *vt_ask_secret(const char *what, char *out, size_t cap)
+{
+	char *line = NULL;
+	size_t room = 0;
+	const char *typed = "";
+	if (isatty(STDIN_FILENO))
+		typed = getpass(VT_WORD("%s: ", what));
+	else if (getline(&line, &room, stdin) > 0)
+		typed = line;
+	size_t length = typed ? strcspn(typed, "\r\n") : 0;
+	snprintf(out, cap, "%.*s", length < cap ? (int)length : 0, typed ? typed : "");
+	free(line);
+	return out;
 }

@@ -15,5 +15,10 @@ enum vt_default_answer { VT_DEFAULT_NO, VT_DEFAULT_YES };
  */
 bool vt_ask_yes_no(FILE *out, enum vt_default_answer by_default, const char *fmt, ...)
     __attribute__((format(printf, 3, 4)));
+/*
+ * Reads one line of standard input into out, and returns out. On a terminal it asks for `what`, and
+ * does not show what is typed. The result is "" if there is no line, or it is too long.
+ */
+const char *vt_ask_secret(const char *what, char *out, size_t cap);
 
 #endif

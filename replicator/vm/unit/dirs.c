@@ -85,18 +85,6 @@ int dir_mount_below(const char *path, char *found, size_t cap)
 	return rc;
 }
 
-int dir_flush(const char *path)
-{
-	int fd = open_dir(path);
-	if (fd < 0)
-		return fd;
-	int rc = 0;
-	if (fsync(fd) < 0)
-		rc = -errno;
-	close(fd);
-	return rc;
-}
-
 static int sync_parent(const char *path)
 {
 	char parent[DIR_PATH_MAX];

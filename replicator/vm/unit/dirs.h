@@ -10,6 +10,7 @@
 #include <sys/types.h>
 
 #include "base/log.h"
+#include "base/os/dir.h"
 
 #define DIR_PATH_MAX 1200 /* a unit's path (VT_PATH_MAX) and what is appended to it */
 
@@ -37,8 +38,6 @@ bool dir_same_place(const struct dir_place *a, const struct dir_place *b);
  */
 int dir_mount_below(const char *path, char *found, size_t cap);
 
-/* Syncs a directory (fsync). Returns 0, or a negative errno. */
-int dir_flush(const char *path);
 /*
  * Creates a directory with mode, unless it exists, and syncs it and its parent. The parent must
  * exist. Returns 0, or a negative errno.
