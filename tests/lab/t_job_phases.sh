@@ -13,8 +13,6 @@ for fault in ${VT_FAULTS:-kill cut}; do
 	for phase in $(all_phases); do
 		name=${phase%:*} place=vm
 		case $phase in
-		restore:refetching) continue ;; # It follows only a half-done job: see restore_cut.
-		repair-disks:*) continue ;;     # It needs an image that a start has left dirty: see dirty_stays.
 		move:*) name=move-by-restart ;;
 		set:*) place=first ;; # It always runs there.
 		discard-fork:*) place=other ;;

@@ -60,16 +60,13 @@ all_jobs() { # WHAT NUMBER DISK HOST-WITH-THE-PREVIOUS-RELEASE
 	need "$1: ... green" becomes_green
 }
 
-# One release makes the snapshot, and the other one uses it.
-snapshot_crosses() { # WHAT SIZE
-	check "$1: a disk grows" job host2 grow-disk vm1 vda "$2"
-	check "$1: a snapshot" job host2 snapshot vm1
+# The other release has made the snapshot.
+snapshot_crosses() { # WHAT
 	need "$1: ... it moves live" keeps_running host2 job host2 move vm1 --live
 	need "$1: ... green" becomes_green
 	need "$1: ... the other release starts it from the overlays" starts_by job host2 restart vm1
-	check "$1: ... and deletes the snapshot" job host2 snapshot vm1 --delete
-	need "$1: ... green" becomes_green
 }
+is_refused() { says 1 'nothing was changed' job host2 "$@"; } # WORD...
 
 takes_over() { # HOST, which loses its power
 	need "$(other "$1") takes over" starts_by lab power-cut "$lab_name" "$1"
@@ -79,7 +76,13 @@ takes_over() { # HOST, which loses its power
 need_previous_release
 gets host2 "$previous"
 all_jobs "typed on the previous release" 4 vdb host2
-snapshot_crosses "made by this release" 1G
+check "a disk grows" job host2 grow-disk vm1 vda 1G
+check "this release makes no snapshot, which the other one could find half made" is_refused snapshot vm1
+gets host2 "$build/tree"
+check "made by this release: a snapshot" job host2 snapshot vm1
+gets host2 "$previous"
+snapshot_crosses "made by this release"
+check "... and deletes the snapshot" eval 'job host2 snapshot vm1 --delete && becomes_green'
 takes_over host2
 takes_over host1
 need "the VM returns to host1" keeps_running host1 job host2 move vm1 --live
@@ -87,7 +90,11 @@ need "... green" becomes_green
 gets host1 "$previous"
 gets host2 "$build/tree"
 all_jobs "typed on this release" 5 vdc host1
-snapshot_crosses "made by the previous release" 2G
+check "a disk grows" job host2 grow-disk vm1 vda 2G
+check "made by the previous release: a snapshot" job host2 snapshot vm1
+snapshot_crosses "made by the previous release"
+check "... and does not delete the snapshot yet" is_refused snapshot vm1 --delete
 gets host1 "$build/tree"
+check "... but once both hosts have it" eval 'job host2 snapshot vm1 --delete && becomes_green'
 check "no number was acknowledged twice" no_number_twice
 check "$(verdict)" nothing_lost

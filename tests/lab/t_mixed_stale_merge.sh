@@ -3,22 +3,27 @@
 # Guest: sector
 # Afterwards: any state
 # Lab: --token 3000
-# The power fails in a snapshot's deletion, and the previous release takes over, finishes it, and makes a new snapshot. The old record must not
-# make vmtwin delete that one.
+# A host returns with the previous release while a snapshot's deletion begins. The power fails, and that host takes over, deletes the snapshot,
+# and makes a new one. The old record must not make vmtwin delete that one.
 
 # shellcheck source=SCRIPTDIR/lib/jobs.sh
 . "$test_home/lib/jobs.sh"
 # shellcheck source=SCRIPTDIR/lib/release.sh
 . "$test_home/lib/release.sh"
-export VT_STEP_FINE=1
 
-has_snapshot() { on "$new" test -d "$vm_dir/vmtwin-snapshot"; }
+has_snapshot() { on "$new" test -e "$vm_dir/vmtwin-snapshot/time"; }
 
 need_previous_release
 new=$(vm_host) old=$(second)
-need "$old gets the previous release" eval 'gets_release "$old" "$previous" && becomes_green'
 need "a snapshot" job "$new" snapshot vm1
-need "the power fails in its deletion" interrupt_job "$new" GetBlockJobInfo "$new" snapshot vm1 --delete
+cp "$build/lab-tools/step.so" "$world/"
+on "$new" env LD_PRELOAD=/run/world/step.so VT_STEP=1 VT_STEP_FILE=/run/world/step VT_STEP_PHASE=merging VT_STEP_FINE=1 \
+	vmtwin snapshot vm1 --delete >/dev/null 2>&1 </dev/null &
+need "its deletion is recorded, and stands still" wait_for 60 test -s "$world/step"
+need "$old goes into standby" eval 'on "$new" crm_standby --node "$old" -v on && wait_for 60 state_is "$new" "ALONE green" && on "$new" timeout 120 crm_resource --wait'
+need "it returns with the previous release" eval 'replace_programs "$old" "$previous" && on "$old" sync -f /usr/libexec/vmtwin &&
+	on "$new" crm_standby --node "$old" -D && becomes_mirrored'
+need "the power fails" lab power-cut "$lab_name" "$new"
 need "$old takes over" eval 'wait_for 200 vm_runs_on "$old" && becomes_mirrored'
 need "it finishes the deletion" job "$old" snapshot vm1 --delete
 need "a new snapshot" job "$old" snapshot vm1

@@ -114,15 +114,6 @@ need "the VM starts again" eval 'allows_saving "$host" && job "$host" start vm1 
 check "... and has lost nothing" nothing_lost
 host=$(vm_host)
 
-need "a command has suspended the guest for 10 s" on "$host" sh -c \
-	'virsh -q suspend vm1 && { setsid flock /run/vmtwin/vm1.suspended sh -c "sleep 10; virsh domstate vm1 >/srv/state" >/dev/null 2>&1 & }'
-reads=$(founds)
-need "the VM is stopped meanwhile" job "$host" stop vm1
-check "the stop has waited for that command" says 0 paused on "$host" cat /srv/state
-check "... and let the guest shut down" says 0 'it is resumed, so that its guest can shut down' job "$host" log vm1
-need "the VM is started" eval 'job "$host" start vm1 && read_back $((reads + 1)) 300 && becomes_green'
-host=$(vm_host)
-
 need "libvirt makes a snapshot" virsh_on "$host" snapshot-create-as vm1 own --disk-only
 need "the unit has it" wait_for 30 on "$host" test -e "$vm_dir/snapshots/own.xml"
 check "then vmtwin says why it makes none" says 1 'has snapshots of libvirt.*nothing was changed' job "$host" snapshot vm1

@@ -4,7 +4,6 @@
 #define VMTWIN_VM_FILES_SNAPSHOT_NAMES_H
 
 #define SNAPSHOT_DIR "vmtwin-snapshot"
-#define SNAPSHOT_UNFINISHED_DIR SNAPSHOT_DIR ".unfinished"
 #define SNAPSHOT_OVERLAY_PREFIX SNAPSHOT_DIR "-"
 /* In that folder: */
 #define SNAPSHOT_DEFINITION "definition.xml"

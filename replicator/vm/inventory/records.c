@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <unistd.h>
 
+#include "base/os/dir.h"
 #include "base/os/domain_files.h"
 #include "base/os/lock.h"
 #include "base/os/replace.h"
@@ -420,22 +421,13 @@ static void share_stamps(const struct records *r)
 		images_share_stamp(r->images, other->path, other->stamp);
 }
 
-/* libvirt does not flush its rename. After a power cut its older file would count as an edit. */
-static void flush_libvirts(void)
-{
-	int dir = open(VT_DEFINED_DIR, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-	if (dir < 0)
-		return;
-	fsync(dir);
-	close(dir);
-}
-
 /* After a power cut between the two files, the inventory follows the newer comment. */
 int records_write(struct records *r, const char *xml, const char *libvirts)
 {
 	watch_tops(r);
+	/* libvirt does not flush its rename. After a power cut its older file would be an edit. */
 	if (libvirts && !is_same(r->xml, libvirts))
-		flush_libvirts();
+		dir_flush(VT_DEFINED_DIR);
 	g_autofree char *text = format_definition(r, xml, libvirts);
 	if (g_strcmp0(text, r->text) != 0 || r->inventory->generation == 0) {
 		r->inventory->generation = r->inventory->generation % INT32_MAX + 1;

@@ -88,6 +88,22 @@ int job_old_marks_remove(const char *files)
 	return rc;
 }
 
+/* ---- the folder of a snapshot that is half made or half deleted ------------------------------ */
+
+#define UNFINISHED(files) VT_WORD("%s/" SNAPSHOT_DIR ".unfinished", files)
+
+bool job_old_snapshot_exists(const char *files)
+{
+	return dir_kind(UNFINISHED(files)) > DIR_ABSENT;
+}
+
+int job_old_snapshot_remove(const char *files, struct vt_fail *fail)
+{
+	if (!job_old_snapshot_exists(files))
+		return 0;
+	return dir_remove_tree(UNFINISHED(files), fail);
+}
+
 /* ---- protect's links: PHASE-UUID-DISK -------------------------------------------------------- */
 
 #define LINK_START(phase, uuid) VT_WORD("%s-%s-", vt_phases[phase].name, uuid)

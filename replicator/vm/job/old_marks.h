@@ -3,6 +3,7 @@
 #ifndef VMTWIN_VM_JOB_OLD_MARKS_H
 #define VMTWIN_VM_JOB_OLD_MARKS_H
 
+#include "base/log.h"
 #include "vm/job/record.h"
 
 /* Returns true, with *record filled in, if the unit's files have that of a restore or revert. */
@@ -10,7 +11,11 @@ bool job_old_marks_read(struct job_record *record, const char *unit, const char 
 /* Removes the marks durably. Returns 0 or a negative errno. */
 int job_old_marks_remove(const char *files);
 
-/* These do the same for the link by which protect has marked its copy of a disk of the VM `uuid`.
+/* Returns true if the unit's files have the folder of a snapshot that is half made or deleted. */
+bool job_old_snapshot_exists(const char *files);
+int job_old_snapshot_remove(const char *files, struct vt_fail *fail);
+
+/* These read and remove the link by which protect has marked its copy of a disk of the VM `uuid`.
  */
 bool job_old_copy_read(struct job_record *record, const char *uuid);
 int job_old_copy_remove(const char *uuid);

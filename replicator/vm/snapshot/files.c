@@ -13,11 +13,11 @@
 #include "vm/disks/spare.h"
 #include "vm/files/file.h"
 #include "vm/files/tpm.h"
+#include "vm/job/old_marks.h"
 #include "vm/snapshot/overlays.h"
 #include "vm/unit/dirs.h"
 
-#define WHOLE(directory) VT_WORD("%s/" SNAPSHOT_DIR, directory)
-#define UNFINISHED(directory) VT_WORD("%s/" SNAPSHOT_UNFINISHED_DIR, directory)
+#define FOLDER(directory) VT_WORD("%s/" SNAPSHOT_DIR, directory)
 
 static uint64_t bytes_of_overlays(const struct records *r)
 {
@@ -35,13 +35,13 @@ struct vt_snapshot snapshot_inspect(const struct records *r)
 {
 	char time[32];
 	struct vt_snapshot found = {.time = 0};
-	if (vt_read_file(VT_WORD("%s/" SNAPSHOT_TIME, WHOLE(r->where.at)), time, sizeof time,
+	if (vt_read_file(VT_WORD("%s/" SNAPSHOT_TIME, FOLDER(r->where.at)), time, sizeof time,
 			 NULL) == 0)
 		found.time = strtoll(time, NULL, 10);
 	if (!found.time)
 		found.unfinished = snapshot_disk_to_merge(r) ||
-				   dir_kind(UNFINISHED(r->where.at)) > DIR_ABSENT ||
-				   dir_kind(WHOLE(r->where.at)) > DIR_ABSENT;
+				   dir_kind(FOLDER(r->where.at)) > DIR_ABSENT ||
+				   job_old_snapshot_exists(r->where.at);
 	if (vt_snapshot_exists(&found))
 		found.bytes = bytes_of_overlays(r);
 	return found;
@@ -57,7 +57,7 @@ struct vt_snapshot snapshot_of(const struct vt_unitconf *unit, const char *files
 
 int snapshot_begin_folder(const char *directory, const char *xml, struct vt_fail *fail)
 {
-	const char *folder = UNFINISHED(directory);
+	const char *folder = FOLDER(directory);
 	g_autofree char *portable = vm_portable(xml);
 	int rc = -ENOMEM;
 	if (portable)
@@ -71,10 +71,8 @@ int snapshot_begin_folder(const char *directory, const char *xml, struct vt_fail
 
 int snapshot_finish_folder(const char *directory, struct vt_fail *fail)
 {
-	const char *folder = UNFINISHED(directory);
+	const char *folder = FOLDER(directory);
 	int rc = vt_put_file(folder, SNAPSHOT_TIME, VT_WORD("%lld\n", (long long)time(NULL)), 0600);
-	if (rc == 0)
-		rc = dir_move(folder, WHOLE(directory), false);
 	if (rc < 0)
 		return vt_fail(fail, rc, "cannot complete %s: %s", folder, strerror(-rc));
 	return 0;
@@ -82,22 +80,19 @@ int snapshot_finish_folder(const char *directory, struct vt_fail *fail)
 
 int snapshot_give_up_folder(const char *directory, struct vt_fail *fail)
 {
-	const char *whole = WHOLE(directory);
-	if (dir_kind(whole) == DIR_ABSENT)
-		return 0;
-	if (snapshot_remove_folder(directory, fail) < 0)
-		return fail->code;
-	int rc = dir_move(whole, UNFINISHED(directory), false);
+	int rc = dir_unlink(FOLDER(directory), SNAPSHOT_TIME);
 	if (rc < 0)
-		return vt_fail(fail, rc, "cannot rename %s: %s", whole, strerror(-rc));
+		return vt_fail(fail, rc, "cannot remove %s/" SNAPSHOT_TIME ": %s",
+			       FOLDER(directory), strerror(-rc));
 	return 0;
 }
 
 int snapshot_remove_folder(const char *directory, struct vt_fail *fail)
 {
-	if (dir_kind(UNFINISHED(directory)) == DIR_ABSENT)
-		return 0;
-	return dir_remove_tree(UNFINISHED(directory), fail);
+	if (dir_kind(FOLDER(directory)) != DIR_ABSENT &&
+	    dir_remove_tree(FOLDER(directory), fail) < 0)
+		return fail->code;
+	return job_old_snapshot_remove(directory, fail);
 }
 
 /* ---- NVRAM and TPM --------------------------------------------------------------------------- */
@@ -120,7 +115,7 @@ static int copy_state(const char *from, const char *to)
 
 int snapshot_save_states(const struct def_vm *def, const char *directory, struct vt_fail *fail)
 {
-	const char *folder = UNFINISHED(directory);
+	const char *folder = FOLDER(directory);
 	struct vm_states states;
 	vm_spare_list(def, directory, &states);
 	for (unsigned i = 0; i < states.count; i++) {

@@ -11,6 +11,8 @@
 
 # shellcheck source=SCRIPTDIR/jobs.sh
 . "$test_home/lib/jobs.sh"
+# shellcheck source=SCRIPTDIR/dirty.sh
+. "$test_home/lib/dirty.sh"
 
 readonly kinds=$repo/replicator/base/job/kinds.c slots=6
 readonly unit_files=/etc/vmtwin/units
@@ -58,17 +60,31 @@ knows_all_jobs() {
 
 has_unit() { quiet_on host1 test -e "$unit_files/$1.conf" || quiet_on host2 test -e "$unit_files/$1.conf"; } # UNIT
 snapshot_time() { job "$(vm_host)" status vm1 --json | jq -r '.units[0].snapshot.time // empty'; }
-has_snapshot() { quiet_on "$(vm_host)" test -d "$vm_dir/vmtwin-snapshot"; }
+has_snapshot() { quiet_on "$(vm_host)" test -e "$vm_dir/vmtwin-snapshot/time"; }
 has_snapshot_or_gets_one() { has_snapshot || { job "$(vm_host)" snapshot vm1 && learn_snapshot; }; }
 gets_disk_in() { # DIRECTORY
-	local image=$1/outside-$writes.raw host
+	local file=$1/outside-$writes.raw host
 	host=$(vm_host)
 	outside=$(comm -23 <(printf 'vd%s\n' {a..z}) <(virsh_on "$host" domblklist vm1 | awk '{ print $1 }' | sort) | head -n 1)
-	on "$host" truncate -s 8M "$image" && on "$host" sync -f "$image" && virsh_on "$host" attach-disk vm1 "$image" "$outside" --config
+	on "$host" truncate -s 8M "$file" && on "$host" sync -f "$file" && virsh_on "$host" attach-disk vm1 "$file" "$outside" --config
 }
 # protect copies a disk while the VM runs only if that is on another mount.
 gets_disk_for() { [[ $1 != @(copying|switching) ]] || { gets_disk_in /srv && restarts_by_hand; }; } # PHASE
 restarts_by_hand() { virsh_on "$(vm_host)" 'destroy vm1; start vm1' && on "$(vm_host)" sync; }
+
+# The start cannot repair the base of the snapshot, so the VM runs above a dirty image.
+runs_on_dirty_base() {
+	local reads
+	has_snapshot_or_gets_one && reads=$(founds) && slow_down host1 'exit 1' && slow_down host2 'exit 1' || return
+	crash_with_dirty_base "$(vm_host)" && read_back $((reads + 1)) 120 && is_quiet && speed_up host1 && speed_up host2 &&
+		on "$(vm_host)" crm_resource --cleanup --resource vm1 && is_quiet && image_is_dirty
+}
+# A restore fetches again only if the unit has a mixture of files, and the fetched ones are gone.
+loses_fetched_files() { # HOST
+	local step code
+	interrupt_at "$1" kill replacing restore vm1 --yes
+	[ -n "$step" ] && on "$1" rm -r "$vm_dir/unused/restoring"
+}
 
 # Gives the job something to do.
 prepare() { # JOB [DETAIL]
@@ -76,6 +92,7 @@ prepare() { # JOB [DETAIL]
 	case $1 in
 	revert | delete-snapshot) has_snapshot_or_gets_one ;;
 	snapshot | unprotect) ! has_snapshot || job "$(vm_host)" snapshot vm1 --delete ;;
+	repair-disks) [ "${2:-}" != repairing ] || runs_on_dirty_base ;;
 	import-disk) gets_disk_in /var/lib/libvirt/images && job "$(vm_host)" restart vm1 --force ;;
 	delete) has_unit vm2 || job "$(vm_host)" restore vm1 --as vm2 ;;
 	restore-new) ! has_unit vm2 || job "$(vm_host)" delete vm2 --yes ;;
@@ -138,7 +155,6 @@ fingerprint() {
 }
 
 begin_model() {
-	local image=$vm_dir/data.qcow2
 	need "the test can type every job" knows_all_jobs
 	need "an image as virt-install makes it" on "$(vm_host)" qemu-img create -q -f qcow2 -o lazy_refcounts=on,preallocation=metadata "$image" 64M
 	need "it is the VM's second disk" restarts_with "s|type='raw' cache='none'/><source file='$vm_dir/data.raw'|type='qcow2' cache='none' discard='unmap'/><source file='$image'|"
@@ -218,7 +234,8 @@ settle() {
 nothing_is_left_over() {
 	local host
 	host=$(vm_host)
-	has_no_record && says_nothing on "$host" find "$vm_dir" -name '*.unfinished' -o -name restoring &&
+	has_no_record && says_nothing on "$host" find "$vm_dir" -name restoring &&
+		{ has_snapshot || on "$host" test ! -e "$vm_dir/vmtwin-snapshot"; } &&
 		says_nothing on "$host" find "${vm_dir%/*}" -maxdepth 1 -name '.vmtwin-restoring-*' &&
 		lacks 'cli-(ban|prefer)' on "$host" cibadmin --query --scope constraints &&
 		says 0 '"return":\[\]' virsh_on "$host" qemu-monitor-command vm1 '{"execute":"query-block-jobs"}'
@@ -276,6 +293,7 @@ play() { # STEP
 	guest_writes || { fail "$1: the guest cannot write"; return 1; }
 	host=$(vm_host) before=$(fingerprint)
 	mapfile -t done_content < <(content_after "$name")
+	[ "$detail" != refetching ] || check_here "$1: an earlier restore is half done" loses_fetched_files "$host" || return
 	case $place in
 	other) host=$(other "$host") ;;
 	first) host=host1 ;;

@@ -6,7 +6,7 @@
 . "$test_home/lib/ready.sh"
 # shellcheck source=SCRIPTDIR/restore.sh
 . "$test_home/lib/restore.sh"
-readonly raw_disk="<disk type='file'><driver type='raw' cache='none'/><source file='$vm_dir/data.raw'/><target dev='vdb' bus='virtio'/></disk>"
+raw_disk="<disk type='file'><driver type='raw' cache='none'/><source file='$vm_dir/data.raw'/><target dev='vdb' bus='virtio'/></disk>"
 
 restarts_with() { # SED-SCRIPT
 	local host reads

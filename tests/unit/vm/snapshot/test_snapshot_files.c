@@ -73,18 +73,35 @@ static void only_a_whole_one_has_a_time(void **state)
 	(void)state;
 	struct vt_snapshot seen = inspect();
 	assert_false(vt_snapshot_exists(&seen));
-	assert_true(scratch_holds("mkdir " SNAPSHOT_UNFINISHED_DIR
-				  "; echo 1000 >" SNAPSHOT_UNFINISHED_DIR "/time"));
+	assert_int_equal(snapshot_begin_folder(top, "<domain/>", &why), 0);
 	seen = inspect();
 	assert_true(seen.unfinished && seen.time == 0);
 	assert_non_null(
 	    strstr(vt_snapshot_text(&seen, "vm1", 0, text), "`vmtwin snapshot vm1 --delete`"));
-	assert_true(scratch_holds("mv " SNAPSHOT_UNFINISHED_DIR " " SNAPSHOT_DIR));
+	assert_true(scratch_holds("echo 1000 >" SNAPSHOT_DIR "/time"));
 	seen = inspect();
 	assert_true(!seen.unfinished && seen.time == 1000);
 	assert_false(vt_snapshot_is_old(&seen, 1000 + 3 * DAY_S - 1));
 	assert_non_null(
 	    strstr(vt_snapshot_text(&seen, "vm1", 1000 + 3 * DAY_S, text), "OLD, made"));
+	assert_int_equal(snapshot_give_up_folder(top, &why), 0);
+	seen = inspect();
+	assert_true(seen.unfinished && seen.time == 0);
+	assert_int_equal(snapshot_remove_folder(top, &why), 0);
+	seen = inspect();
+	assert_false(vt_snapshot_exists(&seen));
+}
+
+static void one_that_the_previous_release_has_left_half_done_goes_too(void **state)
+{
+	(void)state;
+	assert_true(scratch_holds("mkdir " SNAPSHOT_DIR ".unfinished; "
+				  "echo 1000 >" SNAPSHOT_DIR ".unfinished/time"));
+	struct vt_snapshot seen = inspect();
+	assert_true(seen.unfinished && seen.time == 0);
+	assert_int_equal(snapshot_remove_folder(top, &why), 0);
+	seen = inspect();
+	assert_false(vt_snapshot_exists(&seen));
 }
 
 static void states_go_back_with_their_spare_copies(void **state)
@@ -93,8 +110,7 @@ static void states_go_back_with_their_spare_copies(void **state)
 	DEF_AUTO struct def_vm def =
 	    def_read(expand("<domain><os><nvram>@/vars.fd</nvram></os><devices><tpm>"
 			    "<backend type='emulator' version='2.0'/></tpm></devices></domain>"));
-	assert_true(scratch_holds("mv " SNAPSHOT_DIR " " SNAPSHOT_UNFINISHED_DIR
-				  "; mkdir -p tpm/tpm2; echo early >vars.fd"));
+	assert_true(scratch_holds("mkdir -p " SNAPSHOT_DIR " tpm/tpm2; echo early >vars.fd"));
 	assert_true(snapshot_save_states(&def, top, &why) < 0); /* the TPM's is missing */
 	assert_true(scratch_holds("echo early >tpm/tpm2/tpm2-00.permall"));
 	assert_int_equal(snapshot_save_states(&def, top, &why), 0);
@@ -112,6 +128,7 @@ int main(void)
 	    cmocka_unit_test(an_overlay_has_the_size_and_format_of_its_base),
 	    cmocka_unit_test(a_new_overlay_does_not_keep_the_vm_from_starting),
 	    cmocka_unit_test(only_a_whole_one_has_a_time),
+	    cmocka_unit_test(one_that_the_previous_release_has_left_half_done_goes_too),
 	    cmocka_unit_test(states_go_back_with_their_spare_copies),
 	};
 	return cmocka_run_group_tests(tests, make, scratch_remove);
