@@ -32,7 +32,7 @@
 #define ABSENT_PAUSE_MS 250   /* vmtwind is being restarted: asked again after this */
 #define FOLLOW_MS 2000	      /* for the saved definition, if there is that much time */
 #define SWITCH_WAIT_MS 30000  /* for the new images of a suspended guest to be saved */
-#define SWITCH_POLL_MS 500    /* while a command switches the images of a suspended guest */
+#define SWITCH_POLL_MS 200    /* between the tries to save them */
 #define KILL_MS 2000	      /* for the death of a worker */
 #define END_QEMU_MS 60000     /* for QEMU's own end, without libvirt */
 #define MAX_SILENT_POLLS 5    /* without an answer of the worker, until the guest is given up */
@@ -204,20 +204,33 @@ static enum ocf_code confirm_off(const struct vm *vm)
 			vm->domain, (int)pid, (int)pid);
 }
 
-/* A guest that a snapshot has suspended must not write before the unit names its new images. */
-static bool await_saved_images(struct vm *vm, virDomainPtr dom)
+/* libvirt completes a call whose caller has been killed. */
+static bool is_libvirt_idle(virDomainPtr dom)
+{
+	virDomainControlInfo info;
+	return virDomainGetControlInfo(dom, &info, 0) == 0 && info.state == VIR_DOMAIN_CONTROL_OK;
+}
+
+/*
+ * A guest that a job has suspended must not write before the unit names its new images. A stop
+ * waits for no job, so it interrupts that one, and saves the images itself.
+ */
+static bool save_switched_images(struct vm *vm, virDomainPtr dom)
 {
 	uint64_t end_ns = vt_boottime_in_ms(MIN(polite_ms_left(vm) / 2, SWITCH_WAIT_MS));
+	if (vm_suspend_kill_holder(vm->unit))
+		vm_unit_log(vm, "the job that has suspended the VM is interrupted, because the "
+				"cluster stops the VM");
 	while (vm_is_suspended_by_us(vm->unit)) {
+		poll(NULL, 0, SWITCH_POLL_MS);
 		int left_ms = vt_ms_until(end_ns);
 		if (left_ms <= 0)
 			return false;
-		if (!vm_suspend_is_in_use(vm->unit)) {
-			vm_follow(vm, dom, left_ms);
-			if (vm->followed == VM_SAVED)
-				return true;
-		}
-		poll(NULL, 0, SWITCH_POLL_MS);
+		if (vm_suspend_kill_holder(vm->unit) || !is_libvirt_idle(dom))
+			continue;
+		vm_follow(vm, dom, left_ms);
+		if (vm->followed == VM_SAVED)
+			return true;
 	}
 	return true;
 }
@@ -229,7 +242,7 @@ static enum vm_seen end_domain(struct vm *vm, virDomainPtr dom, enum vm_seen see
 {
 	bool may_wake = !no_disk;
 	if (may_wake && seen == VM_PAUSED && vm_is_suspended_by_us(vm->unit)) {
-		may_wake = await_saved_images(vm, dom);
+		may_wake = save_switched_images(vm, dom);
 		guard_alive(vm->note, VM_HANG_MS);
 		seen = vm_state(dom, what, fail); /* the command may have resumed it */
 	}

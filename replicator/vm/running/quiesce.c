@@ -4,11 +4,15 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <libvirt/virterror.h>
+#include <signal.h>
+#include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 #include <sys/file.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "base/os/read_file.h"
 #include "base/unit_paths.h"
 #include "vm/running/guest_agent.h"
 #include "vm/running/thawer.h"
@@ -112,6 +116,7 @@ int vm_suspend(const char *unit, virDomainPtr dom, struct vt_fail *fail)
 	if (handle < 0)
 		return vt_fail(fail, handle, "cannot lock %s: %s", SUSPENDED(unit),
 			       strerror(-handle));
+	dprintf(handle, "%d\n", (int)getpid());
 	if (is_suspended(dom) && !is_left_over) {
 		unlink(SUSPENDED(unit));
 	} else if (virDomainSuspend(dom) < 0) {
@@ -138,12 +143,20 @@ bool vm_is_suspended_by_us(const char *unit)
 	return unit && access(SUSPENDED(unit), F_OK) == 0;
 }
 
-bool vm_suspend_is_in_use(const char *unit)
+bool vm_suspend_kill_holder(const char *unit)
 {
+	char text[16];
 	int handle = take(SUSPENDED(unit), 0);
 	if (handle >= 0)
 		close(handle);
-	return handle == -EBUSY;
+	if (handle != -EBUSY)
+		return false;
+	pid_t holder = 0;
+	if (vt_read_file(SUSPENDED(unit), text, sizeof text, NULL) == 0)
+		holder = (pid_t)strtol(text, NULL, 10);
+	if (holder > 1)
+		kill(holder, SIGKILL);
+	return true;
 }
 
 bool vm_suspend_clean_up(const char *unit, virDomainPtr dom)

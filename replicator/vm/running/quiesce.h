@@ -52,8 +52,8 @@ int vm_suspend(const char *unit, virDomainPtr dom, struct vt_fail *fail);
 void vm_suspend_end(int handle, const char *unit, virDomainPtr dom);
 /* Returns true if vm_suspend() has suspended the guest, and that has not been ended yet. */
 bool vm_is_suspended_by_us(const char *unit);
-/* Returns true if the process that has called vm_suspend() is still at work. */
-bool vm_suspend_is_in_use(const char *unit);
+/* Kills the process that has called vm_suspend(). Returns true if it had not ended yet. */
+bool vm_suspend_kill_holder(const char *unit);
 /* Ends a suspension that a killed process has left. Returns true if there was one, or if a process
  * is still at work. dom is NULL if the VM is off. */
 bool vm_suspend_clean_up(const char *unit, virDomainPtr dom);
