@@ -36,7 +36,7 @@ need "$second goes into standby" on "$primary" timeout 120 vmtwin standby "$seco
 need "$primary is ALONE" wait_for 30 state_is "$primary" "ALONE green"
 need "the CIB says so" wait_for 60 displays_are_written
 outlasts_hang "idle scheduler"
-need "the scheduler saves no inputs" on "$primary" pcs property set pe-input-series-max=0
+need "the scheduler saves no inputs, as after vmtwin setup" on "$primary" pcs property set pe-input-series-max=0
 outlasts_hang "busy scheduler" on "$second" attrd_updater --name news --update 1
 need "it saves them again" on "$primary" pcs property unset pe-input-series-max
 check "$second returns" on "$primary" timeout 120 vmtwin unstandby "$second"

@@ -5,7 +5,7 @@
 # Guest: calm
 # Afterwards: any state
 # The secondary's disk hangs until the guest has gone on without it. A frozen file system blocks the worker itself, in a change of names,
-# for longer than lease and monitor last. At last the primary's disk hangs for good.
+# for longer than lease and monitor last. At last the primary's disk hangs for good, on Pacemaker's coordinator.
 
 # shellcheck source=SCRIPTDIR/lib/sick.sh
 . "$test_home/lib/sick.sh"
@@ -17,14 +17,9 @@ unharmed() { # WHAT
 	check "$1: Pacemaker counts no failure" lacks fail-count quiet_on "$primary" crm_mon -1 --failcounts
 }
 is_blocked() { quiet_on "$1" grep -q '^State:.D' "/proc/$(worker_pid "$1")/status"; } # HOST
-# A coordinator that waits for its disk decides nothing, as DISKS.md says.
-begins_away_from_coordinator() {
-	[ "$(vm_host)" != "$(coordinator)" ] || need "the VM is not on Pacemaker's coordinator" limit_becomes 50
-	sick_begins
-}
 
 need "a limit of 50 s" limit_becomes 50
-begins_away_from_coordinator
+sick_begins
 stall_begin
 disk_becomes "$second" hang
 check "$second is left behind" wait_for 40 shows "$primary" "$primary +ALONE"
@@ -51,10 +46,14 @@ done
 need "the guest goes on" on "$primary" virsh resume vm1
 unharmed "blocked workers"
 
-begins_away_from_coordinator # Pacemaker may have elected another one during the hangs
+need "the scheduler saves no inputs, as after vmtwin setup" on host1 crm_attribute --name pe-input-series-max --update 0
+[ "$(vm_host)" = "$(coordinator)" ] || need "the VM moves" limit_becomes 50
+need "it is on Pacemaker's coordinator" are_equal "$(coordinator)" "$(vm_host)"
+sick_begins
 disk_becomes "$primary" hang
 began=$SECONDS
-check "a hang without end: $second takes over" read_back $((reads + 1)) 400
+check "a hang without end: status names the limit" wait_for 40 shows "$second" "after 50 s the VM is restarted on the other host"
+check "... after which $second takes over" eval 'wait_for $((began + 50 + 40 - SECONDS)) vm_runs_on "$second" && read_back $((reads + 1)) 120'
 note "that took $((SECONDS - began)) s"
 disk_becomes "$primary" well
 check "$(verdict)" nothing_lost

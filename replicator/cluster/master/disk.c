@@ -69,7 +69,7 @@ static bool is_blocked(const struct master_unit *unit)
 	return unread > 0 && unit->has_status && process_state(unit->pid) == 'D';
 }
 
-static long limit_s(const struct master_unit *unit)
+long master_disk_limit_s(const struct master_unit *unit)
 {
 	return master_is_member(unit->m, unit->peer_node) ? status_number(unit, "disk-limit_s") : 0;
 }
@@ -97,8 +97,10 @@ static void follow_wait(struct master_unit *unit)
 	long wait_s = d->worker == MASTER_KEPT
 			  ? status_number(unit, "disk-silent_s") + seconds_since(d->blocked_ns)
 			  : seconds_since(d->silent_ns);
-	if (seconds_since(d->blocked_ns) > 0 && (!limit_s(unit) || wait_s < limit_s(unit)))
+	if (seconds_since(d->blocked_ns) > 0 &&
+	    (!master_disk_limit_s(unit) || wait_s < master_disk_limit_s(unit)))
 		master_control_answer_monitors(unit, has_role(unit, "primary"));
+	master_system_disk_note(unit, wait_s, master_disk_limit_s(unit));
 	wait_s -= wait_s % VT_DISK_STALL_S;
 	if (wait_s == d->wait_s)
 		return;
@@ -198,7 +200,7 @@ static void leave_if_failing(struct master_unit *unit)
 {
 	struct master *m = unit->m;
 	if (m->disks.bad_sectors < VT_DISK_FAILING || m->disks.moving || !unit->vm_since ||
-	    !limit_s(unit) || vt_boottime_ns() < unit->disk.move_ns)
+	    !master_disk_limit_s(unit) || vt_boottime_ns() < unit->disk.move_ns)
 		return;
 	vt_log(VT_WARN, unit->name, "this host's disk keeps losing sectors: moving the VM to %s",
 	       unit->peer_name);
@@ -222,7 +224,7 @@ void master_disk_judge(const struct master *m, struct vt_ready *ready)
 
 void master_disk_put(const struct master_unit *unit, struct vt_kv *kv)
 {
-	char so[80] = "the VM waits for it, because no other host could take over";
+	char so[160] = "the VM waits for it, because no other host could take over";
 	vt_kv_add(kv, "bad_sectors", "%ld", unit->m->disks.bad_sectors);
 	if (unit->disk.guest_paused) {
 		vt_kv_add(kv, "paused", "1");
@@ -233,9 +235,13 @@ void master_disk_put(const struct master_unit *unit, struct vt_kv *kv)
 	}
 	if (!unit->disk.wait_s)
 		return;
-	if (limit_s(unit))
+	if (master_disk_limit_s(unit) && master_system_disk_blocks(unit->m))
+		snprintf(so, sizeof so,
+			 "its system disk hangs too, and another VM can run only there; for a "
+			 "takeover, switch that host off");
+	else if (master_disk_limit_s(unit))
 		snprintf(so, sizeof so, "after %ld s the VM is restarted on the other host",
-			 limit_s(unit));
+			 master_disk_limit_s(unit));
 	vt_kv_add(kv, "disk_wait_s", "%ld", unit->disk.wait_s);
 	if (unit->has_status && vt_colour_of(vt_kv_get(&unit->status.kv, "colour")) == VT_GREEN)
 		vt_kv_add(kv, "colour", "%s", vt_colour_names[VT_ORANGE]);
@@ -256,6 +262,7 @@ static void on_tick(void *data)
 		leave_if_failing(unit);
 		m->disks.stall |= unit->disk.wait_s || unit->disk.blocked_ns;
 	}
+	master_system_disk_follow(m);
 	master_disk_start(m);
 }
 

@@ -32,6 +32,8 @@ struct master_disk {
 	uint64_t silent_ns; /* after MASTER_DISMISSED: since when the disk has not answered */
 	long errors;	    /* the count of disk errors that the worker last reported */
 	uint64_t move_ns;   /* no move of the VM is tried before this time */
+	/* The worker gives its disk up at this time, after this limit. Both outlast the worker. */
+	uint64_t expires_ns, limit_ns;
 };
 
 /* The disks' state for the whole host. */
@@ -40,7 +42,9 @@ struct master_disks {
 	long bad_sectors;
 	uint64_t bad_ns; /* when the last bad sector was found */
 	bool moving;
-	bool stall; /* a disk hangs, so writing any file may block */
+	bool stall;	   /* a disk hangs, so writing any file may block */
+	int probe_fd;	   /* ends when the system disk has answered */
+	uint64_t probe_ns; /* when it was asked; 0: it is not being asked */
 };
 
 /* Starts the timer that checks the disks of all units twice a second. */
@@ -56,7 +60,18 @@ void master_disk_inspect_message(struct master_unit *unit, const struct wmsg_cpg
  * which these override.
  */
 void master_disk_put(const struct master_unit *unit, struct vt_kv *kv);
+/* Returns the unit's disk_timeout_s, or 0 while the other host would not take its VM over. */
+long master_disk_limit_s(const struct master_unit *unit);
 /* Marks the host as not ready in `ready` if its disk keeps losing sectors. */
 void master_disk_judge(const struct master *m, struct vt_ready *ready);
+
+/* ---- system_disk.c ---- */
+
+/* Notes how long the unit's disk has not answered, and its limit, which is 0 without one. */
+void master_system_disk_note(struct master_unit *unit, long wait_s, long limit_s);
+/* Probes the system disk while another one hangs, and resets the host if that helps its VMs. */
+void master_system_disk_follow(struct master *m);
+/* Returns true if the system disk hangs, and a VM keeps the host from resetting itself. */
+bool master_system_disk_blocks(const struct master *m);
 
 #endif

@@ -33,3 +33,10 @@ uint32_t core_guard_lease_ms(uint32_t lease_ms, uint32_t watchdog_ms)
 	uint32_t fits_ms = (watchdog_ms * 20 + 8) / 9;
 	return lease_ms && fits_ms > lease_ms ? fits_ms : lease_ms;
 }
+
+/* The system disk is probed only from the first signs of a hang on, so half the limit is enough. */
+bool core_stall_ends_host(const struct core_stall *s)
+{
+	return s->expired_limit_ns && !s->has_tied_vm &&
+	       s->system_wait_ns >= s->expired_limit_ns / 2;
+}

@@ -54,4 +54,14 @@ bool core_guard_overdue(const struct core_guard *g, uint64_t now_ns);
  */
 uint32_t core_guard_lease_ms(uint32_t lease_ms, uint32_t watchdog_ms);
 
+/* A host whose only disk may hang. Its Pacemaker can then neither stop a VM nor decide anything. */
+struct core_stall {
+	uint64_t system_wait_ns; /* for how long the system disk has not answered */
+	/* The shortest disk_timeout_s that is over for a VM which the peer can take; 0: none is. */
+	uint64_t expired_limit_ns;
+	bool has_tied_vm; /* a VM runs here that the peer could not take with all its data */
+};
+/* Returns true if the host must reset itself, so that the peer takes its VMs over. */
+bool core_stall_ends_host(const struct core_stall *s);
+
 #endif

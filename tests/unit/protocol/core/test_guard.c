@@ -86,9 +86,26 @@ static void a_watchdog_that_fits(void **state)
 	assert_false(core_guard_watchdog_fits(S(10), S(20) - 1));
 }
 
+static void a_hanging_system_disk_ends_a_host_that_is_not_needed(void **state)
+{
+	const struct core_stall hangs = {.system_wait_ns = 45, .expired_limit_ns = 50};
+	struct core_stall s = hangs;
+	(void)state;
+	assert_true(core_stall_ends_host(&s));
+	s.has_tied_vm = true;
+	assert_false(core_stall_ends_host(&s));
+	s = hangs;
+	s.expired_limit_ns = 0;
+	assert_false(core_stall_ends_host(&s));
+	s = hangs;
+	s.system_wait_ns = 5; /* only the VM's disk hangs */
+	assert_false(core_stall_ends_host(&s));
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
+	    cmocka_unit_test(a_hanging_system_disk_ends_a_host_that_is_not_needed),
 	    cmocka_unit_test(ends_when_proofs_are_over),
 	    cmocka_unit_test(the_watchdog_alone),
 	    cmocka_unit_test(a_fresh_proof),
