@@ -117,6 +117,16 @@ static void judge_bridges(const struct entry *e, struct vt_ready *r)
 			      e->unit->m->self_name);
 }
 
+static void judge_guard(const struct master_unit *unit, struct vt_ready *r)
+{
+	if (unit->has_status && vt_kv_long(&unit->status.kv, "unguarded", 0))
+		vt_ready_note(r, VT_READY_NO, VT_READY_HOST, VT_SHELL("vmtwin", "log", unit->name),
+			      "vmtwin-vmguard cannot be started on %s, so nothing would halt the "
+			      "VM "
+			      "there if that host were cut off while its disk hangs",
+			      unit->m->self_name);
+}
+
 /*
  * A mirror that is not green has its own reason, and its files may be incomplete. Only its job is
  * shown then, since a host's failure is what interrupts most jobs.
@@ -129,6 +139,7 @@ static struct vt_ready shown(const struct entry *e)
 	if (is_judged(e)) {
 		r = e->verdict;
 		master_disk_judge(e->unit->m, &r);
+		judge_guard(e->unit, &r);
 		judge_zone(e, &r);
 		judge_bridges(e, &r);
 		return r;

@@ -335,8 +335,13 @@ void worker_report(struct worker *w)
 	int ring = link_ring(w->link);
 	enum vt_mode mode = mode_of(w);
 	/* A change of any of these values causes a report. */
-	const long values[WORKER_SHOWN_MAX] =
-	    {ring, mode, w->conf.mode, w->disk.wait_s, w->disk.bad_sectors, worker_disk_limit_s(w)};
+	const long values[WORKER_SHOWN_MAX] = {ring,
+					       mode,
+					       w->conf.mode,
+					       w->disk.wait_s,
+					       w->disk.bad_sectors,
+					       worker_disk_limit_s(w),
+					       w->vmguard.missing};
 	if (w->shown_valid && same_summary(&v, &w->shown) &&
 	    memcmp(values, w->shown_values, sizeof values) == 0 && !due)
 		return;
@@ -359,6 +364,8 @@ void worker_report(struct worker *w)
 	vt_kv_add(kv, "paused", "%d", w->core.paused);
 	if (v.reason == CORE_REASON_UNCERTAIN)
 		vt_kv_add(kv, "uncertain", "1");
+	if (w->vmguard.missing)
+		vt_kv_add(kv, "unguarded", "1");
 	if (ring >= 0)
 		vt_kv_add(kv, "ring", "%d", ring);
 	cause_text(w, text, sizeof text);

@@ -9,6 +9,7 @@
 #include <unistd.h>
 
 #include "base/os/spawn.h"
+#include "base/text/shell.h"
 #include "mirror/worker/worker.h"
 
 #define PROGRAM "vmtwin-vmguard"
@@ -91,9 +92,9 @@ void worker_vmguard_supervise(struct worker *w)
 	if (rc == 0)
 		vt_log(VT_WARN, w->conf.name, "the VM's guard had ended, and is started again");
 	else if (!guard->missing)
-		vt_log(VT_ERR, w->conf.name,
-		       PROGRAM " cannot be started: %s. If the disk hangs while this host is cut "
-			       "off, the VM may run on both hosts. Install vmtwin again",
-		       strerror(-rc));
+		worker_log(w,
+			   VT_WORD(PROGRAM " cannot be started: %s. It is tried again every "
+					   "second; if its file is missing, install vmtwin again",
+				   strerror(-rc)));
 	guard->missing = rc < 0;
 }
