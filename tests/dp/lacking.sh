@@ -35,6 +35,21 @@ lost_files_are_kept() {
 }
 test_resync_keeps_what_the_source_has_lost() { lost_files_are_kept; workers_end; }
 
+long_files() { several_files "$1" && head -c 9M /dev/urandom >"$1/holey" && truncate -s 100M "$1/holey" && head -c 9M /dev/urandom >>"$1/holey"; }
+
+lost_ends_are_kept() {
+	local FILL=long_files SETS_ASIDE=yes before kept
+	workers_up && leaves || return
+	before=$(cd "$(store b)/data" && contents <(tail -c 1001 shorter) <(tail -c 10M holey))
+	(cd "$(store a)/data" && truncate -s -1001 shorter && truncate -s -10M holey) || fail "the ends are not lost" || return
+	truncate -s -1001 "$(mounted a)/disk" || fail "no file is cut on purpose" || return
+	b_returns && same_data || return
+	mapfile -t kept < <(set_aside_on b)
+	[ "$(contents "${kept[@]}" </dev/null)" = "$before" ] || fail "set aside are: ${kept[*]}" || return
+	grep -q "the bytes from offset $((8 * 1024 * 1024 - 1001)) on of shorter" "$(store b)"/replaced/*/list || fail "the list lacks the offset"
+}
+test_resync_keeps_the_ends_that_the_source_has_lost() { lost_ends_are_kept; workers_end; }
+
 deleted_files_go() {
 	local FILL=several_files
 	workers_up && leaves || return

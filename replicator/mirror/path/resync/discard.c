@@ -3,7 +3,7 @@
  * What the target of a resync does with data that the source lacks. It may be the last copy:
  * somebody may have deleted an image in the source's store, or its file system may have lost it. So
  * a file is deleted only if the source has noted its removal (changes/removals.c). Any other is
- * moved to replaced/, where `vmtwin verify` keeps such files too.
+ * moved to replaced/, where `vmtwin verify` keeps such files too. The same holds for a file's end.
  */
 #include <errno.h>
 #include <fcntl.h>
@@ -15,10 +15,13 @@
 #include <time.h>
 #include <unistd.h>
 
+#include "base/os/dir.h"
+#include "base/os/spawn.h"
 #include "mirror/path/resync/internal.h"
 
 #define TAIL_MIN (UINT64_C(1) << 20)
 #define TAIL_MAX (UINT64_C(1) << 30)
+#define COPY_PIECE (4u << 20)
 /* So many seconds are tried as names; a verification or another resync may have taken some. */
 #define NAME_TRIES 60
 
@@ -101,12 +104,15 @@ static char *as_one_line(char *text)
 	return text;
 }
 
-/* The list's line is written first, so that no file is set aside without its old name. */
-static int move_aside(struct data_path *path, struct store_inode *parent, const char *name,
-		      struct store_inode *inode)
+/*
+ * Lists `part` of a file as kept, and writes the path for it to d->kept. The line is written first,
+ * so that nothing is set aside without its old name.
+ */
+static int add_to_list(struct data_path *path, struct store_inode *parent, const char *name,
+		       const char *part)
 {
 	struct discard *d = &path->resync->discard;
-	char room[PATH_MAX], kept[NAME_MAX], to[sizeof d->folder + sizeof kept];
+	char room[PATH_MAX], kept[NAME_MAX];
 	if (!d->list) {
 		int rc = open_folder(path);
 		if (rc < 0)
@@ -115,19 +121,30 @@ static int move_aside(struct data_path *path, struct store_inode *parent, const 
 	char *file = store_path_in_unit(parent, name, room);
 	if (!file)
 		return -ENAMETOOLONG;
-	snprintf(kept, sizeof kept, "%.200s.%u", name, d->count + 1);
-	fprintf(d->list, "%s: all of %s, as this host had it\n", as_one_line(kept),
-		as_one_line(file));
+	as_one_line(file);
+	snprintf(kept, sizeof kept, "%.200s.%u", basename(file), d->count + 1);
+	fprintf(d->list, "%s: %s of %s, as this host had it\n", kept, part, file);
 	if (fflush(d->list) != 0)
 		return -errno;
+	snprintf(d->kept, sizeof d->kept, "%s/%s", d->folder, kept);
+	if (d->count == 0)
+		snprintf(d->first, sizeof d->first, "%s of %.200s", part, file);
+	return 0;
+}
+
+static int move_aside(struct data_path *path, struct store_inode *parent, const char *name,
+		      struct store_inode *inode)
+{
+	struct discard *d = &path->resync->discard;
+	int rc = add_to_list(path, parent, name, "all");
+	if (rc < 0)
+		return rc;
 	store_unprotect(parent);
 	store_unprotect(inode);
-	snprintf(to, sizeof to, "%s/%s", d->folder, kept);
-	if (renameat2(store_fd(parent), name, AT_FDCWD, to, RENAME_NOREPLACE) < 0)
+	if (renameat2(store_fd(parent), name, AT_FDCWD, d->kept, RENAME_NOREPLACE) < 0)
 		return -errno;
 	store_dirty(parent, STORE_META);
-	if (d->count++ == 0)
-		snprintf(d->first, sizeof d->first, "%.*s", (int)sizeof d->first - 1, file);
+	d->count++;
 	return 0;
 }
 
@@ -160,7 +177,7 @@ int discard_name(struct data_path *path, struct store_inode *parent, const char 
 	return rc;
 }
 
-/* After a power cut, a growing image may be a little longer here. That is no reason to copy it. */
+/* After a power cut, a growing image may be a little longer here. Only its end is kept then. */
 static bool is_much_shorter(uint64_t size, uint64_t own_size)
 {
 	uint64_t tolerance = MIN(MAX(own_size / 8, TAIL_MIN), TAIL_MAX);
@@ -175,18 +192,125 @@ bool discard_would_cut(const struct data_path *path, struct store_inode *parent,
 	       !was_removed(path, parent, e->name, true);
 }
 
+/* ---- a file's end ---- */
+
+bool discard_must_keep_end(const struct data_path *path, struct store_inode *inode, uint64_t size)
+{
+	if (was_removed(path, inode, "", true))
+		return false;
+	return lseek(store_write_fd(inode), (off_t)size, SEEK_DATA) >= 0 || errno != ENXIO;
+}
+
+static int begin_end(struct data_path *path, struct store_inode *inode, uint64_t size)
+{
+	struct discard *d = &path->resync->discard;
+	char part[64];
+	snprintf(part, sizeof part, "the bytes from offset %llu on", (unsigned long long)size);
+	int rc = add_to_list(path, inode, "", part);
+	if (rc < 0)
+		return rc;
+	d->end.fd = open(d->kept, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
+	if (d->end.fd < 0)
+		return -errno;
+	d->end.is_open = true;
+	d->end.at = (off_t)size;
+	return 0;
+}
+
+/* Each piece is flushed, because one flush of all could block for longer than the peer waits. */
+static int copy_piece(struct discard_end *end, int from, off_t size)
+{
+	off_t data = lseek(from, end->at, SEEK_DATA);
+	if (data < 0)
+		return errno == ENXIO ? 0 : -errno;
+	off_t to = data - size, hole = lseek(from, data, SEEK_HOLE);
+	if (hole < 0)
+		return -errno;
+	end->at = data;
+	size_t length = (size_t)MIN(hole - data, COPY_PIECE);
+	if (copy_file_range(from, &end->at, end->fd, &to, length, 0) < 0 || fdatasync(end->fd) < 0)
+		return -errno;
+	return 1;
+}
+
+/* The copy, its line and their folders must be durable before the file is cut. */
+static int complete_end(struct discard *d, int from, off_t size)
+{
+	struct stat st;
+	if (fstat(from, &st) < 0 || ftruncate(d->end.fd, st.st_size - size) < 0 ||
+	    fsync(d->end.fd) < 0 || fsync(fileno(d->list)) < 0)
+		return -errno;
+	int rc = 0;
+	char folder[sizeof d->folder + 8];
+	for (const char *const *up = ARGV(".", "..", "../.."); *up && rc == 0; up++) {
+		snprintf(folder, sizeof folder, "%s/%s", d->folder, *up);
+		rc = dir_flush(folder);
+	}
+	return rc;
+}
+
+static void close_end(struct discard *d, bool is_complete)
+{
+	if (!d->end.is_open)
+		return;
+	d->end.is_open = false;
+	close(d->end.fd);
+	if (is_complete)
+		d->count++;
+	else
+		unlink(d->kept);
+}
+
+int discard_keep_end(struct data_path *path, struct store_inode *inode, uint64_t size)
+{
+	struct discard *d = &path->resync->discard;
+	char file[STORE_PROC_PATH];
+	int from = open(store_proc_path(inode, file), O_RDONLY | O_NOATIME | O_CLOEXEC);
+	int rc = from < 0 ? -errno : 0;
+	if (rc >= 0 && !d->end.is_open)
+		rc = begin_end(path, inode, size);
+	if (rc >= 0)
+		rc = copy_piece(&d->end, from, (off_t)size);
+	if (rc == 0)
+		rc = complete_end(d, from, (off_t)size);
+	if (from >= 0)
+		close(from);
+	if (rc <= 0)
+		close_end(d, rc == 0);
+	if (rc < 0)
+		vt_log(VT_ERR, path->unit,
+		       "a file is shorter on the other host, and the end of this host's copy "
+		       "cannot be set aside: %s. Make room on the disk with %s",
+		       strerror(-rc), path->data_dir);
+	return rc;
+}
+
+/* ---- at the tree's end ---- */
+
+/* A resync that cannot set anything aside is tried again and again. */
+static void remove_empty_folder(const struct discard *d)
+{
+	char list[sizeof d->folder + 8];
+	snprintf(list, sizeof list, "%s/list", d->folder);
+	unlink(list);
+	rmdir(d->folder);
+}
+
 static void close_folder(struct data_path *path)
 {
 	struct discard *d = &path->resync->discard;
 	char text[sizeof d->first + sizeof d->folder + 512];
+	close_end(d, false);
 	fsync(fileno(d->list));
 	fclose(d->list);
+	if (d->count == 0)
+		remove_empty_folder(d);
 	if (d->count == 0 || !path->events.set_aside)
 		return;
 	snprintf(text, sizeof text,
-		 "files that the other host lacks, although nobody has deleted them in the unit's "
-		 "directory, are kept in %s: %u, such as %s. `vmtwin verify %s --list` on this "
-		 "host shows them",
+		 "files or their ends that the other host lacks, although nobody has deleted them "
+		 "in the unit's directory, are kept in %s: %u, such as %s. A power cut leaves such "
+		 "ends. `vmtwin leftovers %s` shows them",
 		 d->folder, d->count, d->first, path->unit);
 	path->events.set_aside(path->events.ctx, text);
 }

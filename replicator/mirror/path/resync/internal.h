@@ -151,7 +151,12 @@ struct discard {
 	/* Lists the files that were set aside. It is NULL until their folder exists. */
 	FILE *list;
 	unsigned count;
-	char folder[PATH_MAX], first[256];
+	char folder[PATH_MAX], first[300], kept[PATH_MAX + NAME_MAX];
+	struct discard_end { /* the copy that is being made in `kept` */
+		bool is_open;
+		int fd;
+		off_t at; /* in the original */
+	} end;
 };
 
 struct resync {
@@ -308,6 +313,13 @@ int discard_name(struct data_path *path, struct store_inode *parent, const char 
  */
 bool discard_would_cut(const struct data_path *path, struct store_inode *parent,
 		       const struct metaop_entry *e, const struct stat *have);
+/* Returns true if the file has data beyond `size`, and the source has not noted that it was cut. */
+bool discard_must_keep_end(const struct data_path *path, struct store_inode *inode, uint64_t size);
+/*
+ * Sets a piece of that data aside. Returns 1 if it must be called again, 0 when the file may be
+ * cut, or a negative errno.
+ */
+int discard_keep_end(struct data_path *path, struct store_inode *inode, uint64_t size);
 /* Reports what was set aside, and forgets the list. */
 void discard_end(struct data_path *path);
 

@@ -53,6 +53,7 @@ struct cut {
 
 struct tree {
 	struct cut *cuts;
+	struct cut *kept_ends;	     /* these become cuts once their ends are set aside */
 	struct store_walker *walker; /* searches for the names that the source lacks */
 	struct extra *extras;	     /* a directory's entries come before the directory */
 	uint32_t dirs_len, dirs_cap;
@@ -69,10 +70,10 @@ static void free_extra(struct tree *t)
 	free(x);
 }
 
-static void free_cut(struct tree *t)
+static void free_cut(struct cut **list)
 {
-	struct cut *c = t->cuts;
-	t->cuts = c->next;
+	struct cut *c = *list;
+	*list = c->next;
 	store_unkeep(c->inode);
 	free(c);
 }
@@ -97,7 +98,9 @@ void tree_target_free(struct data_path *path)
 	while (t->extras)
 		free_extra(t);
 	while (t->cuts)
-		free_cut(t);
+		free_cut(&t->cuts);
+	while (t->kept_ends)
+		free_cut(&t->kept_ends);
 	for (uint32_t i = 0; i < t->dirs_len; i++)
 		store_unkeep(t->dirs[i].dir);
 	free(t->dirs);
@@ -214,7 +217,7 @@ static int take_xattrs(struct store_inode *inode, const struct metaop_entry *e)
 	return set_xattrs(path, e);
 }
 
-static int cut_later(struct tree *t, struct store_inode *inode, const struct metaop_op *op)
+static int cut_later(struct cut **list, struct store_inode *inode, const struct metaop_op *op)
 {
 	struct cut *c = calloc(1, sizeof *c);
 	if (!c)
@@ -223,8 +226,8 @@ static int cut_later(struct tree *t, struct store_inode *inode, const struct met
 	c->inode = inode;
 	c->op = *op;
 	c->op.flags = METAOP_SET_SIZE | METAOP_SET_ATIME | METAOP_SET_MTIME;
-	c->next = t->cuts;
-	t->cuts = c;
+	c->next = *list;
+	*list = c;
 	return 0;
 }
 
@@ -269,9 +272,11 @@ static int take_attributes(struct data_path *path, struct store_inode *inode,
 		store_unprotect(inode);
 	}
 	rc = take_xattrs(inode, e);
-	if (rc >= 0 && op.flags & METAOP_SET_SIZE &&
-	    local_tail_next(inode, e->size, &offset, &length)) {
-		rc = cut_later(path->resync->tree, inode, &op);
+	struct tree *t = path->resync->tree;
+	bool shrinks = rc >= 0 && S_ISREG(e->mode) && (uint64_t)st.st_size > e->size;
+	bool keeps_end = shrinks && discard_must_keep_end(path, inode, e->size);
+	if (keeps_end || (shrinks && local_tail_next(inode, e->size, &offset, &length))) {
+		rc = cut_later(keeps_end ? &t->kept_ends : &t->cuts, inode, &op);
 		op.flags &= ~(uint32_t)METAOP_SET_SIZE;
 	}
 	if (rc < 0)
@@ -476,8 +481,22 @@ static int cut_files(struct data_path *path)
 		return 1;
 	}
 	int rc = store_exec(path->store, &c->op, NULL, NULL, c->inode, &made);
-	free_cut(t);
+	free_cut(&t->cuts);
 	return rc < 0 ? rc : 1;
+}
+
+/* Does one step for the first of kept_ends. Returns 1, or a negative errno. */
+static int keep_end(struct data_path *path)
+{
+	struct tree *t = path->resync->tree;
+	struct cut *c = t->kept_ends;
+	int rc = discard_keep_end(path, c->inode, c->op.size);
+	if (rc != 0)
+		return rc;
+	t->kept_ends = c->next;
+	c->next = t->cuts;
+	t->cuts = c;
+	return 1;
 }
 
 static int tree_end(struct data_path *path, uint64_t until_ns)
@@ -496,6 +515,9 @@ static int tree_end(struct data_path *path, uint64_t until_ns)
 		rc = discard_name(path, t->extras->parent, t->extras->name, false);
 		free_extra(t);
 	}
+	/* This needs space, so it comes after all that frees some. */
+	if (rc == 0 && !t->extras && t->kept_ends)
+		rc = keep_end(path);
 	/* The directories' times are set last, because removing entries changes them. */
 	while (rc == 0 && !t->extras && t->dirs_len > 0 && vt_boottime_ns() < until_ns) {
 		const struct dir_times *d = &t->dirs[--t->dirs_len];
