@@ -105,7 +105,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 	make_copy(text);
 	adopt(text);
 	struct vm_live live;
-	require(vm_live_judge(text, &live) || !live.own_cpu);
+	require(vm_live_judge(text, NULL, &live) || !live.own_cpu);
 	struct vt_fail fail;
 	char *needs = vm_arrival_needs(NULL, text, "/u");
 	require(vm_arrival_check(NULL, needs ? needs : text, "host2", &fail) == 0 || fail.text[0]);

@@ -183,13 +183,12 @@ static void judge(struct round *r, unsigned unit)
 	struct vt_kv worker;
 	struct vt_fail fail = {.code = 0};
 	char *status = vm_status_read(r->site->unit[unit].domain);
-	bool runs = vm_live_judge(status ? status : "", &live);
+	bool runs = vm_live_judge(status, r->conn, &live);
 	const char *obstacle = own_obstacle(&r->site->resource[unit], &live);
 	static_assert(sizeof out->cpu >= VM_CPU_TEXT, "it has room");
 	vm_host_cpu_model(out->cpu);
 	out->own_cpu = live.own_cpu;
 	if (!r->site->resource[unit].migrates) {
-		/* Without the unit, the command would include VMs that must not move live. */
 		snprintf(out->obstacle, sizeof out->obstacle,
 			 "its resource has no allow-migrate; run `%s`",
 			 VT_SHELL("vmtwin-config", "apply", "--live", r->site->unit[unit].name));

@@ -3,11 +3,25 @@
 
 #include <limits.h>
 #include <stdlib.h>
+#include <unistd.h>
 
+#include "base/paths.h"
 #include "vm/definition/definition.h"
 #include "vm/files/file.h"
 
-static const char *obstacle(const struct def_vm *def)
+#define QEMU_TRACKS_EMULATED_MEMORY 9000000 /* 9.0 */
+
+/* An earlier QEMU misses changes of an emulated guest's memory (docs/internals/TRAPS.md). */
+static bool may_corrupt_memory(const struct def_vm *def, virConnectPtr conn)
+{
+	unsigned long version = 0;
+	if (strcmp(def->type, "qemu") != 0 || access(VT_UNSAFE_LIVE, F_OK) == 0)
+		return false;
+	return !conn || virConnectGetVersion(conn, &version) < 0 ||
+	       version < QEMU_TRACKS_EMULATED_MEMORY;
+}
+
+static const char *obstacle(const struct def_vm *def, virConnectPtr conn)
 {
 	if (def->has_hostdev)
 		return "it uses a device of its host (hostdev)";
@@ -25,6 +39,8 @@ static const char *obstacle(const struct def_vm *def)
 		return "it has all Hyper-V features of its host (hyperv mode='passthrough')";
 	if (def->cpu.unmigratable)
 		return "its processor has migratable='off'";
+	if (may_corrupt_memory(def, conn))
+		return "it runs without KVM, and QEMU before 9.0 could then corrupt its memory";
 	if (def->backup_runs)
 		return "a backup of it is running";
 	if (def->block_job_runs)
@@ -37,10 +53,10 @@ bool vm_cpu_is_hosts(const char *mode)
 	return strcmp(mode, "host-passthrough") == 0 || strcmp(mode, "maximum") == 0;
 }
 
-bool vm_live_judge(const char *text, struct vm_live *out)
+bool vm_live_judge(const char *text, virConnectPtr conn, struct vm_live *out)
 {
-	DEF_AUTO struct def_vm def = def_read_wrapped(text);
-	*out = (struct vm_live){.obstacle = obstacle(&def),
+	DEF_AUTO struct def_vm def = def_read_wrapped(text ? text : "");
+	*out = (struct vm_live){.obstacle = obstacle(&def, conn),
 				.own_cpu = def.wrapped && vm_cpu_is_hosts(def.cpu.mode)};
 	return def.wrapped;
 }
@@ -51,14 +67,6 @@ char *vm_status_read(const char *domain)
 	struct vt_fail doubt, fail = {.code = 0};
 	snprintf(path, sizeof path, VM_STATUS_DIR "/%s.xml", domain);
 	return vm_read_file(path, &doubt, &fail);
-}
-
-bool vm_live_inspect(const char *domain, struct vm_live *out)
-{
-	char *text = vm_status_read(domain);
-	bool runs = vm_live_judge(text ? text : "", out);
-	free(text);
-	return runs;
 }
 
 void vm_host_cpu_model(char out[VM_CPU_TEXT])

@@ -3,6 +3,7 @@
 #ifndef VMTWIN_VM_RUNNING_LIVE_H
 #define VMTWIN_VM_RUNNING_LIVE_H
 
+#include <libvirt/libvirt.h>
 #include <stdbool.h>
 
 #define VM_STATUS_DIR "/run/libvirt/qemu" /* NAME.xml of each domain that runs */
@@ -18,10 +19,11 @@ struct vm_live {
  * text, which the caller frees, or NULL if it is missing or unreadable.
  */
 char *vm_status_read(const char *domain);
-/* Fills *out from the domain's status file. Returns false if there is none: it does not run. */
-bool vm_live_inspect(const char *domain, struct vm_live *out);
-/* Fills *out from the text of a status file. Returns false if the text is no such status. */
-bool vm_live_judge(const char *status, struct vm_live *out);
+/*
+ * Fills *out from the text of a status file, which may be NULL. conn is that of the VM's libvirt.
+ * Returns false if the text is no such status: the VM does not run.
+ */
+bool vm_live_judge(const char *status, virConnectPtr conn, struct vm_live *out);
 /* Returns true if a <cpu> of this mode shows the guest its host's processor. */
 bool vm_cpu_is_hosts(const char *mode);
 /*

@@ -14,7 +14,7 @@ static struct vm_live judged(const char *status, const char *domain, const char 
 	snprintf(xml, sizeof xml,
 		 "<domstatus>%s<domain>%s<devices><disk/>%s</devices></domain></domstatus>", status,
 		 domain, devices);
-	assert_true(vm_live_judge(xml, &live));
+	assert_true(vm_live_judge(xml, NULL, &live));
 	return live;
 }
 
@@ -47,8 +47,36 @@ static void obstacles(void **state)
 			.obstacle);
 	assert_true(judged("", "<cpu mode='host-passthrough'/>", "").own_cpu);
 	assert_false(judged("", "<cpu mode='custom'/>", "").own_cpu);
-	assert_false(vm_live_judge("<domstatus", &live));
+	assert_false(vm_live_judge("<domstatus", NULL, &live));
 	assert_null(live.obstacle);
+}
+
+static unsigned long installed_qemu;
+
+int virConnectGetVersion(virConnectPtr conn, unsigned long *version)
+{
+	(void)conn;
+	*version = installed_qemu;
+	return installed_qemu ? 0 : -1;
+}
+
+static const char *obstacle_on(const char *type, unsigned long qemu)
+{
+	char xml[128];
+	struct vm_live live = {.obstacle = NULL};
+	installed_qemu = qemu;
+	snprintf(xml, sizeof xml, "<domstatus><domain type='%s'/></domstatus>", type);
+	assert_true(vm_live_judge(xml, (virConnectPtr)&live, &live));
+	return live.obstacle;
+}
+
+static void an_old_qemu_moves_no_emulated_guest(void **state)
+{
+	(void)state;
+	assert_non_null(obstacle_on("qemu", 8002010));
+	assert_non_null(obstacle_on("qemu", 0));
+	assert_null(obstacle_on("qemu", 9000000));
+	assert_null(obstacle_on("kvm", 7002000));
 }
 
 /* A green pair with the VM on the other host. The first key counts, so one can be changed. */
@@ -108,6 +136,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 	    cmocka_unit_test(obstacles),
+	    cmocka_unit_test(an_old_qemu_moves_no_emulated_guest),
 	    cmocka_unit_test(both_hosts_count),
 	    cmocka_unit_test(the_time_of_a_move_reaches_the_other_host),
 	};
