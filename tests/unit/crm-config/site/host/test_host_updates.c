@@ -55,9 +55,10 @@ static void the_packages_own_list_is_complete(void **state)
 	assert_int_equal(vt_run(argv, 60000, text, sizeof text), 0);
 	host_updates_take(&updates, text,
 			  "libc6 libnss3 openvswitch-common libsystemd-shared python3-systemd "
-			  "libnm0");
+			  "libnm0 qemu-system-x86 qemu-guest-agent");
 	assert_string_equal(updates.unheld, "");
-	assert_string_equal(updates.waiting, "openvswitch-common libsystemd-shared libnm0");
+	assert_string_equal(updates.waiting,
+			    "openvswitch-common libsystemd-shared libnm0 qemu-system-x86");
 }
 
 int main(void)
