@@ -163,7 +163,7 @@ vm_up
 # --- managed save, snapshots ---
 virt managedsave vm1 >/dev/null
 vm start "${fast[@]}"; ended "vm: start over a managed save" 0
-check "vm: ... which is dropped, not resumed" grep -q 'deleting the saved memory' <<<"$output"
+check "vm: ... which is not resumed without a record of its disks" grep -q 'running (booted)' <<<"$(virt domstate vm1 --reason)"
 check "vm: ... and gone" grep -q 'Managed save: *no' <<<"$(virt dominfo vm1)"
 vm stop "${fast[@]}"
 mkdir "$vmdir/snapshots"

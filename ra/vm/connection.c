@@ -288,6 +288,11 @@ const char *vm_files_at(const struct vm *vm)
 	return mounted ? vm->files : vm->directory;
 }
 
+struct vt_disks vm_disks_here(const struct vm *vm)
+{
+	return vt_disks_with_volumes(vm->conn, vm->directory, vm_files_at(vm));
+}
+
 struct records *vm_read_records(const struct vm *vm, virConnectPtr conn)
 {
 	bool is_saved = vm->directory[0] && vt_path_inside(vm->config, vm->directory);

@@ -45,8 +45,7 @@ static const struct vm_domain_state rows[] = {
     {PAUSED(VM_ANY_REASON), .seen = VM_IN_JOB, .note = IN_JOB},
 
     {OFF(VIR_DOMAIN_SHUTOFF_DESTROYED), .note = "off: it was destroyed", .by_person = true},
-    {OFF(VIR_DOMAIN_SHUTOFF_SAVED), .note = "off: it was saved; the saved memory is not used",
-     .by_person = true},
+    {OFF(VIR_DOMAIN_SHUTOFF_SAVED), .note = "off: it was saved", .by_person = true},
     {OFF(VIR_DOMAIN_SHUTOFF_MIGRATED), .note = "off: it was migrated away", .by_person = true},
     /* A revert to a snapshot with memory may have to start another QEMU. */
     {OFF(VIR_DOMAIN_SHUTOFF_FROM_SNAPSHOT), .note = "off: it was reverted to a snapshot",

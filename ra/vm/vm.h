@@ -169,6 +169,8 @@ enum ocf_code vm_stop(struct vm *vm);
  * very many files the VM would not start in time.
  */
 const char *vm_files_at(const struct vm *vm);
+/* Returns how to find the layers of the VM's disks there. It needs vm->conn. */
+struct vt_disks vm_disks_here(const struct vm *vm);
 /*
  * Reads the VM's records. It has an inventory only if its definition is in the unit, because
  * nothing is saved otherwise. conn resolves volumes, and may be NULL.

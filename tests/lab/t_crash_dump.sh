@@ -31,7 +31,7 @@ comes_back_after() { # COMMAND...
 need "both hosts are green" becomes_green
 need "the VM moves live" on "$host" timeout 120 vmtwin move vm1 --live
 host=$(other "$host")
-check "it is started once after a save" comes_back_after virsh_on "$host" managedsave vm1
+check "it is started once after a save" comes_back_after virsh_on "$host" save vm1 /srv/saved
 check "that was no failure either" has_no_failure
 for _ in 1 2; do need "its QEMU dies, and it comes back" comes_back_after qemu_dies "$host"; done
 check "those count" failures_are 2

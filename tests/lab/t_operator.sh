@@ -50,10 +50,6 @@ check "PRIM and SECOND green" becomes_green || exit
 tidy
 check "$(verdict)" nothing_lost
 
-host=$(vm_host)
-reads=$(founds)
-check "the saved VM ($host) is started afresh" on "$host" timeout 60 virsh managedsave vm1
-check "it reads back" read_back $((reads + 1)) 60
 reads=$(founds)
 check "the undefined VM ends" on "$(vm_host)" bash -c 'virsh undefine vm1 && virsh destroy vm1'
 check "it is started again and reads back" read_back $((reads + 1)) 60

@@ -9,6 +9,7 @@
 #include "vm/disks/volume.h"
 #include "vm/running/dirty_layer.h"
 #include "vm/running/qemu_proc.h"
+#include "vm/unit/saved_memory.h"
 #include "vm/running/tending.h"
 #include "base/os/domain_files.h"
 #include "base/report/unit_log.h"
@@ -148,6 +149,9 @@ void ready_tend(virConnectPtr conn, const struct vt_unitconf *unit, bool disable
 		vm_each_running_layer(unit->domain, where, seal, (void *)unit);
 	else if (dom)
 		seal_defined(dom, unit, where);
+	/* `virsh start` would go on from it. */
+	if (dom && !runs && vm_memory_judge(dom, where) == VM_MEMORY_STALE)
+		vm_memory_set_aside(dom, unit->name, NULL);
 	if (dom)
 		virDomainFree(dom);
 	close(lock);

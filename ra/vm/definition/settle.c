@@ -10,6 +10,7 @@
 #include "base/report/moving.h"
 #include "base/os/replace.h"
 #include "vm/files/file.h"
+#include "vm/unit/saved_memory.h"
 #include "ra/vm/history/history.h"
 #include "ra/vm/monitor/saver.h"
 
@@ -38,17 +39,13 @@ enum ocf_code vm_prepare(struct vm *vm, virDomainPtr dom, bool stale)
 				"can't switch off autostart of domain %s: %s; on a restart libvirt "
 				"could start it outside the cluster",
 				vm->domain, virGetLastErrorMessage());
-	if (virDomainHasManagedSaveImage(dom, 0) == 1) {
-		ocf_log(vm->run, "notice",
-			"deleting the saved memory (managedsave) of domain %s, because its disks "
-			"may have changed since then",
-			vm->domain);
-		if (virDomainManagedSaveRemove(dom, 0) != 0)
-			return ocf_fail(OCF_ERR_GENERIC,
-					"can't delete the saved memory (managedsave) of domain %s: "
-					"%s",
-					vm->domain, virGetLastErrorMessage());
-	}
+	struct vt_fail fail = {.code = 0};
+	enum vm_memory memory = vm_memory_judge(dom, vm_disks_here(vm));
+	bool resumes = memory == VM_MEMORY_FITS && virDomainIsActive(dom) == 0;
+	if (memory != VM_MEMORY_NONE && !resumes && vm_memory_set_aside(dom, vm->unit, &fail) < 0)
+		return ocf_fail(OCF_ERR_GENERIC,
+				"can't set the saved memory (managedsave) of domain %s aside: %s",
+				vm->domain, fail.text);
 	char mark[MARK_PATH];
 	bool unsettled = vm_has_unfinished_move(vm);
 	vm_history_restore(vm, dom, stale || unsettled);

@@ -11,9 +11,10 @@
 #include "ra/vm/vm.h"
 
 /*
- * Switches off the domain's autostart and deletes its managed save: only the cluster may start the
- * VM, and never from memory that is older than its disks. Then it calls vm_history_restore() with
- * stale, and removes .moving. Returns OCF_SUCCESS, or an error code after printing the exit reason.
+ * Switches off the domain's autostart, and sets a managed save aside unless it fits the disks: only
+ * the cluster may start the VM, and never from memory that is older than its disks. Then it calls
+ * vm_history_restore() with stale, and removes .moving. Returns OCF_SUCCESS, or an error code after
+ * printing the exit reason.
  */
 enum ocf_code vm_prepare(struct vm *vm, virDomainPtr dom, bool stale);
 

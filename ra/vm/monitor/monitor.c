@@ -14,6 +14,7 @@
 #include "base/paths.h"
 #include "base/text/shell.h"
 #include "vm/running/quiesce.h"
+#include "vm/unit/saved_memory.h"
 #include "vm/running/qemu_proc.h"
 #include "vm/unit/apparmor.h"
 #include "protocol/ipc/ask_worker.h"
@@ -252,9 +253,13 @@ static enum ocf_code inspect_domain(struct vm *vm)
 	case VM_OFF:
 		if (run->probe)
 			return OCF_NOT_RUNNING;
-		if (seen == VM_OFF && vm_has_shut_down(dom) && !vt_site_goes_down() &&
+		if (vt_site_goes_down())
+			return OCF_SUCCESS; /* no failure: the standby that follows stops it */
+		if (seen == VM_OFF && vm_has_shut_down(dom) &&
 		    strcmp(ocf_param(run, "on_guest_shutdown"), VM_STAY_OFF) == 0 && disable(vm))
 			return OCF_SUCCESS; /* no failure: Pacemaker stops it now */
+		if (seen == VM_OFF)
+			vm_memory_record(dom, vm_disks_here(vm));
 		vm_unit_log(vm,
 			    "the VM is %s; the cluster starts it again, unless its resource is "
 			    "disabled or not managed",

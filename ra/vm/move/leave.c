@@ -62,17 +62,16 @@ static int check_vm(struct vm *vm, struct vm_live *live, struct vt_fail *fail)
 		return fail->code = -EIO;
 	if (vt_stop_left_s(vm->unit) >= 0)
 		return vt_fail(fail, -EBUSY, "the cluster is stopping it");
+	g_autofree char *status = vm_status_read(vm->domain);
 	/*
 	 * -EBUSY gives `vmtwin move` no reason to shut the VM down: a moment later it would have
 	 * refused.
 	 */
-	if (seen != VM_RUNNING || !vm_live_inspect(vm->domain, live))
+	if (seen != VM_RUNNING || !vm_live_judge(status, vm->conn, live))
 		return vt_fail(fail, -EBUSY, "it is %s", what);
 	if (live->obstacle)
 		return vt_fail(fail, -ENOTSUP, "%s", live->obstacle);
-	const struct vt_disks where =
-	    vt_disks_with_volumes(vm->conn, vm->directory, vm_files_at(vm));
-	if (vm_check_no_dirty_layer(vm->unit, vm->domain, where, fail) < 0)
+	if (vm_check_no_dirty_layer(vm->unit, vm->domain, vm_disks_here(vm), fail) < 0)
 		return fail->code;
 	if (vm_tpm_is_elsewhere(dom))
 		return vt_fail(fail, -ENOTSUP,

@@ -32,6 +32,7 @@
 #include "ra/vm/storage/tpm.h"
 #include "ra/vm/storage/volumes.h"
 #include "backup/drill/end.h"
+#include "vm/unit/saved_memory.h"
 #include "vm/running/tending.h"
 #include "vm/trial/record.h"
 #include "vm/unit/record.h"
@@ -170,19 +171,29 @@ static int create_changed(struct vm *vm, const char *xml, const struct vm_media 
 	return 0;
 }
 
-/*
- * Boots the domain, and discards a managed save even if one has just appeared, where libvirt's
- * driver supports that.
- */
+/* Lets the guest go on from its saved memory, if vm_prepare() has left that to libvirt. */
+static bool resume_saved(struct vm *vm, virDomainPtr dom)
+{
+	if (vm_memory_judge(dom, vm_disks_here(vm)) != VM_MEMORY_FITS)
+		return false;
+	vm_memory_spend(dom);
+	if (virDomainCreate(dom) != 0) {
+		vm_unit_log(vm, "the VM cannot go on from its saved memory: %s",
+			    virGetLastErrorMessage());
+		return false;
+	}
+	vm_unit_log(vm, "the VM goes on from its saved memory (managedsave)");
+	return true;
+}
+
+/* Boots the domain, never from a managed save, where libvirt's driver supports that. */
 static int create_fresh(struct vm *vm, virDomainPtr dom)
 {
 	struct vm_media missing = {.count = 0};
-	const struct vt_disks where =
-	    vt_disks_with_volumes(vm->conn, vm->directory, vm_files_at(vm));
 	char *xml = virDomainGetXMLDesc(dom, VM_INACTIVE);
 	char *without = NULL, *watched = NULL;
 	if (xml) {
-		without = vm_without_media(xml, where, &missing);
+		without = vm_without_media(xml, vm_disks_here(vm), &missing);
 		watched = vm_guest_check_prepare(vm, without ? without : xml);
 	}
 	const char *changed = watched ? watched : without;
@@ -203,6 +214,16 @@ static int create_fresh(struct vm *vm, virDomainPtr dom)
 	return rc;
 }
 
+static int resume_or_boot(struct vm *vm, virDomainPtr dom)
+{
+	if (resume_saved(vm, dom))
+		return 0;
+	if (virDomainHasManagedSaveImage(dom, 0) == 1 &&
+	    vm_memory_set_aside(dom, vm->unit, NULL) < 0)
+		return -1;
+	return create_fresh(vm, dom);
+}
+
 static enum ocf_code create(struct vm *vm, virDomainPtr dom)
 {
 	const char *note = "off";
@@ -212,7 +233,7 @@ static enum ocf_code create(struct vm *vm, virDomainPtr dom)
 		guard_doing(vm->note, "starting domain %s (try %ld of %ld)", vm->domain, try,
 			    vm->start_tries);
 		fail.text[0] = '\0';
-		int rc = create_fresh(vm, dom);
+		int rc = resume_or_boot(vm, dom);
 		if (rc != 0)
 			vm_libvirt_error(&fail);
 		int left_ms = (int)(vm->start_interval * 1000);

@@ -35,8 +35,7 @@ void vm_dirty_before_start(const struct vm *vm, virDomainPtr dom)
 	if (!vm->directory[0])
 		return;
 	DEF_AUTO struct def_vm def = def_query(dom, VIR_DOMAIN_XML_INACTIVE);
-	struct vt_walk walk =
-	    vt_layers_of(&def, vt_disks_with_volumes(vm->conn, vm->directory, vm_files_at(vm)));
+	struct vt_walk walk = vt_layers_of(&def, vm_disks_here(vm));
 	for (const struct vt_layer *l; (l = vt_layers_next(&walk));)
 		repair(vm, l);
 }
