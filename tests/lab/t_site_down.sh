@@ -3,16 +3,11 @@
 # Guest: sector
 # Afterwards: any state
 # `vmtwin shutdown --site` on host1, while host2 has a slow guest that is no unit. Either host's UPS may cut the power of both, so host1
-# waits for it. The lab has no systemd: a script takes note of the power-off. tests/machines/t_ups.sh has the real one.
+# waits for it. tests/machines/t_ups.sh has a real power-off.
 
-# It has nothing to boot, so it ignores its power button.
-readonly slow_xml="<domain type='qemu'><name>slow</name><memory unit='MiB'>16</memory><os><type arch='x86_64' machine='pc'>hvm</type></os>
-	<features><acpi/></features><devices><emulator>$VT_EMULATOR</emulator></devices></domain>"
+# shellcheck source=SCRIPTDIR/lib/ups.sh
+. "$test_home/lib/ups.sh"
 
-with_apcupsd() { # HOST
-	on "$1" bash -ec 'mkdir -p /etc/apcupsd; touch /etc/apcupsd/apcupsd.conf
-		printf "#!/bin/sh\n[ \$1 != poweroff ] || touch /run/world/off-$0\n" >/usr/bin/systemctl; chmod 755 /usr/bin/systemctl' "$1"
-}
 no_mirror_runs() { lacks 'Promoted|Unpromoted|Stopping|Demoting' quiet_on host1 crm_mon -1; }
 asked_again() { [ "$(quiet_on host1 cat /run/asked | wc -l)" -ge 3 ]; }
 has_asked_or_is_off() { asked_again || [ -e "$world/off-host1" ]; }

@@ -23,6 +23,7 @@
 #include "base/unit_paths.h"
 #include "base/report/site_down.h"
 #include "base/os/spawn.h"
+#include "base/text/question.h"
 #include "base/report/unit_log.h"
 #include "protocol/ipc/ask_daemon.h"
 #include "backup/drill/end.h"
@@ -34,6 +35,9 @@
 #include "protocol/wire/errand.h"
 
 #define WITHIN "5min"
+#define PLANNED_WITHIN "24h"
+#define AMPLE_MS (3600 * 1000) /* of time for the guests; see shut_guests_down_first() */
+#define OTHER_BEGINS_MS 10000
 #define WITHIN_MIN_MS 60000
 #define WITHIN_MAX_MS (24 * 3600 * 1000)
 /* This much of --within is reserved for the hosts, but at most one half. */
@@ -72,6 +76,7 @@ struct site {
 	bool stay_off;
 	/* A person has typed the command. A UPS has no terminal, and cannot wait. */
 	bool may_refuse;
+	bool planned, asks; /* a person has typed it without --within; and without --yes */
 	struct ups ups;
 	uint64_t guests_end_ns, cluster_end_ns, end_ns;
 	unsigned guests;
@@ -251,6 +256,9 @@ static bool ask_guests(struct site *s)
 		if (runs != g->runs)
 			job_print(&s->job, "%s %s", g->name,
 				  runs ? "is asked to shut down" : "is off");
+		if (runs && !g->runs && s->planned)
+			job_print(&s->job, "  to end it at once: %s",
+				  VT_SHELL("virsh", "destroy", VT_DOMAIN_HERE(g->name)));
 		g->runs = runs;
 		if (runs)
 			ask(s, g);
@@ -327,13 +335,30 @@ static enum exit_code power_off(struct site *s)
 			job->subject, why.text, vt_ms_until(s->end_ns) / 1000);
 }
 
+/*
+ * In a standby the agent ends a guest after its usual time. So while there is ample time, the
+ * guests go before that. The agent does not restart them while the site goes down.
+ */
+static void shut_guests_down_first(struct site *s)
+{
+	uint64_t begun_ns = vt_boottime_in_ms(OTHER_BEGINS_MS);
+	for (; vt_ms_until(s->guests_end_ns) > AMPLE_MS; poll(NULL, 0, JOB_POLL_MS)) {
+		bool guests = ask_guests(s);
+		note_guests(s, guests);
+		refresh_site(s);
+		if (!guests && vt_boottime_ns() >= begun_ns && !other_has_guests(s))
+			return;
+	}
+}
+
 static enum exit_code do_part(struct site *s)
 {
 	vt_site_down_begin();
 	log_and_fail_held_writes(NULL, "the site is shut down (vmtwin shutdown --site)");
 	note_guests(s, true);
+	shut_guests_down_first(s);
 	for (;; poll(NULL, 0, JOB_POLL_MS)) {
-		/* The standby comes first, or Pacemaker would start the guests again. */
+		/* The standby comes first, so that nothing starts or moves any more. */
 		bool busy = cluster_is_busy(s);
 		bool guests = ask_guests(s);
 		note_guests(s, guests);
@@ -384,6 +409,23 @@ static void start_own_part(struct site *s)
 	unsetenv(ERRAND_ASKED);
 }
 
+static void print_plan(const struct site *s)
+{
+	const char *hosts = s->other ? "both hosts power off"
+				     : "this host powers off. The cluster does not reach the other "
+				       "one: if it is on, run this there too";
+	if (s->planned)
+		job_print(&s->job, "all guests are shut down side by side; when they are off, %s",
+			  hosts);
+	else
+		job_print(&s->job, "the guests get %d s, side by side; then %s",
+			  (vt_ms_until(s->guests_end_ns) + 500) / 1000, hosts);
+	if (s->ups.program && s->ups.flag[0] && !s->stay_off)
+		job_print(&s->job,
+			  "at the end %s has the UPS cut the power, which returns with the mains",
+			  s->ups.program);
+}
+
 static enum exit_code shut_down(struct site *s, bool dry_run)
 {
 	struct job *job = &s->job;
@@ -399,6 +441,10 @@ static enum exit_code shut_down(struct site *s, bool dry_run)
 	loses |= s->other && job_warn_of_data_loss(job, s->other, "");
 	if (loses && s->may_refuse)
 		return job_fail(job, "save that data first, or add --force to give it up");
+	if (s->asks && !dry_run &&
+	    !vt_ask_yes_no(stdout, VT_DEFAULT_NO, "Shut all guests down, and power %s off?",
+			   s->other ? "both hosts" : "this host"))
+		return job_fail(job, "that is not confirmed");
 	enum exit_code code = EX_DONE;
 	if (!dry_run)
 		code = start_other_part(s);
@@ -406,15 +452,7 @@ static enum exit_code shut_down(struct site *s, bool dry_run)
 		code = job_errand(job, ERRAND(s->other, "file", conf.name));
 	if (code != EX_DONE)
 		return code;
-	job_print(job, "the guests get %d s, side by side; then %s",
-		  (vt_ms_until(s->guests_end_ns) + 500) / 1000,
-		  s->other ? "both hosts power off"
-			   : "this host powers off. The cluster does not reach the other one: if "
-			     "it is on, run this there too");
-	if (s->ups.program && s->ups.flag[0] && !s->stay_off)
-		job_print(job,
-			  "at the end %s has the UPS cut the power, which returns with the mains",
-			  s->ups.program);
+	print_plan(s);
 	if (dry_run) {
 		puts("nothing was changed (--dry-run)");
 		return EX_DONE;
@@ -431,7 +469,9 @@ enum exit_code shutdown_command(const struct vt_call *call)
 {
 	static struct site s; /* large */
 	uint64_t ms = 0;
-	const char *within = vt_value(call, "within", WITHIN);
+	s.planned = isatty(STDIN_FILENO) && !vt_given(call, "within");
+	s.asks = s.planned && !vt_given(call, "yes");
+	const char *within = vt_value(call, "within", s.planned ? PLANNED_WITHIN : WITHIN);
 	bool dry_run = vt_given(call, "dry-run");
 	if (!vt_given(call, "site"))
 		return vt_error(EX_BAD_USAGE, "%s", call->cmd->miscount);
@@ -444,7 +484,7 @@ enum exit_code shutdown_command(const struct vt_call *call)
 	s.guests_end_ns = vt_boottime_in_ms(ms - hosts_ms);
 	s.cluster_end_ns = vt_boottime_in_ms(ms - hosts_ms / 2);
 	s.end_ns = vt_boottime_in_ms(ms);
-	s.stay_off = vt_given(call, "stay-off");
+	s.stay_off = s.planned || vt_given(call, "stay-off");
 	s.may_refuse = isatty(STDIN_FILENO) && !vt_given(call, "force");
 	if (gate_open(&s.job, call, VT_JOB_SHUTDOWN) != EX_DONE)
 		return EX_BAD_USAGE;
@@ -458,16 +498,17 @@ enum exit_code shutdown_command(const struct vt_call *call)
 }
 
 const char shutdown_help[] =
-    "Usage: vmtwin shutdown --site [--within TIME] [--stay-off] [--force] [--dry-run]\n\n"
-    "For a UPS that runs out. All guests of both hosts are shut down side by side, none is\n"
-    "moved, and both hosts power off. When both are on again, the VMs start by themselves.\n"
-    "Guests that still run one minute before the end of TIME are ended by force. If TIME is\n"
-    "less than two minutes, that happens after half of it.\n"
-    "Where NUT or apcupsd runs, the UPS then cuts the power, and restores it as soon as\n"
-    "there is mains power. So the hosts start again even if the mains has returned early.\n"
-    "Ctrl-C does not take it back. If the other host is away, only this one is shut down.\n\n"
-    "  --within TIME   until both hosts are off, at least 1min (default: " WITHIN ")\n"
-    "  --stay-off      for planned work: do not have the UPS cut the power\n"
+    "Usage: vmtwin shutdown --site [--within TIME] [--stay-off] [--yes] [--force] [--dry-run]\n\n"
+    "All guests of both hosts are shut down side by side, none is moved, and both hosts power\n"
+    "off. When both are on again, the VMs start by themselves. On a terminal it asks first,\n"
+    "and waits for the guests. Ctrl-C does not take it back. If the other host is away, only\n"
+    "this one is shut down.\n\n"
+    "  --within TIME   for a UPS that runs out: both hosts are off after TIME, at least 1min.\n"
+    "                  Guests that still run a minute earlier, or after half of a TIME below\n"
+    "                  2min, are ended by force. NUT or apcupsd then has the UPS cut the\n"
+    "                  power until there is mains power. Without a terminal: " WITHIN "\n"
+    "  --stay-off      do not have the UPS cut the power\n"
+    "  --yes           do not ask\n"
     "  --force         also if a VM runs on a deleted file, whose data is then lost. Without\n"
     "                  a terminal, as for a UPS, the command only warns of that\n"
     "  --dry-run       check that the other host answers, change nothing\n\n"
