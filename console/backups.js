@@ -9,7 +9,7 @@ import { age, bytes, capital, date, duration } from "./words.js";
 
 /** @type {Record<string, [Colour, string] | undefined>} */
 const RESULTS = { booted: ["green", "Booted"], failed: ["orange", "Failed"] };
-const HINT = "A mirror does not help against fire, ransomware or a wrong click. For nightly backups, see `man vmtwin-backup.conf`.";
+const HINT = "A mirror does not help against fire, ransomware or a wrong click. For nightly backups, run `vmtwin backup --init --borg ADDRESS`.";
 
 /** @param {Outcome} outcome */
 function ago(outcome) {

@@ -97,7 +97,7 @@ function alertWords({ alerts }) {
 	const failure = alerts.failing < alerts.targets ? `Not sent to ${alerts.failing} of ${alerts.targets} targets` : "Cannot be sent";
 	if (alerts.misconfigured || alerts.failing > 0)
 		return prose(`${alerts.failing > 0 ? failure : "Their file has an error"}: run \`vmtwin alert --test\``);
-	return alerts.targets > 0 ? [`Sent to ${some(alerts.targets, "target")}`] : prose("Nobody is told: see `/etc/vmtwin/alert.conf`");
+	return alerts.targets > 0 ? [`Sent to ${some(alerts.targets, "target")}`] : prose("Nobody is told: run `vmtwin alert --add ADDRESS`");
 }
 
 /** @param {Host} host @param {State} state */

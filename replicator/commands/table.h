@@ -23,7 +23,9 @@ COMMAND(protect, "protect", GROUP_SET_UP, "[VM]",
 ELSEWHERE("check", GROUP_SET_UP, "vmtwin-config",
 	"check times, fencing, quorum and this host")
 ELSEWHERE("alert", GROUP_SET_UP, "vmtwin-alert",
-	"send a test alert")
+	"add an address for alerts, or send a test")
+COMMAND(settings, "settings", GROUP_SET_UP, "", "keep=HOST",
+	"list all settings of the site", .root = true, .relayed = true)
 COMMAND(unprotect, "unprotect", GROUP_SET_UP, "UNIT", "dry-run",
 	"make it an ordinary VM on one host again", .root = true)
 COMMAND(delete, "delete", GROUP_SET_UP, "UNIT", "dry-run yes",
@@ -79,7 +81,8 @@ COMMAND(revert, "revert", GROUP_SNAPSHOT, "UNIT", "yes",
 
 #define GROUP_BACKUP "Backups"
 COMMAND(backup, "backup", GROUP_BACKUP, "[UNIT]",
-	"list json init due check repair shared yes delete-damaged probe",
+	"list json init borg=TEXT restic=TEXT existing decline due check repair shared copied yes "
+	"delete=POINT delete-damaged probe",
 	"save VMs with borg or restic, or list the backups", .root = true, .relayed = true)
 COMMAND(view, "view", GROUP_BACKUP, "UNIT COMMAND...", "freeze rate=SIZE backup",
 	"run a command in a folder that shows the unit at one moment", .root = true,
@@ -101,7 +104,7 @@ COMMAND(standby, "standby", GROUP_HOSTS, "[HOST]", "dry-run live restart",
 	"move all VMs off a host, so that you can work on it", .root = true)
 COMMAND(unstandby, "unstandby", GROUP_HOSTS, "[HOST...]", "",
 	"take that host into service again", .root = true)
-COMMAND(shutdown, "shutdown", GROUP_HOSTS, "", "site within=TIME stay-off dry-run force",
+COMMAND(shutdown, "shutdown", GROUP_HOSTS, "", "site within=TIME stay-off dry-run force yes",
 	"shut all guests down, and power both hosts off", .root = true, .relayed = true,
 	.miscount = "this powers both hosts off, and needs --site and no other argument. "
 		    "To shut one VM down, run `vmtwin stop UNIT`")
@@ -144,7 +147,7 @@ COMMAND(destroy, "destroy", GROUP_STEPS, "UNIT",
 	"keep-data force copy=older,incomplete unit-dir=DIR",
 	"remove a unit from this host and give the VM's files back", .root = true)
 
-/* Parts of move, view, update, delete and support that the other host asks for. */
+/* Parts of other commands that the other host asks for. */
 COMMAND(live, "live", NULL, "STEP UNIT COMMAND RESOURCE", "",
 	NULL, .root = true, .relayed = true)
 COMMAND(freeze, "freeze", NULL, "UNIT TICKET", "end",
@@ -155,8 +158,12 @@ COMMAND(delete_here, "delete-here", NULL, "UNIT", "dry-run yes",
 	NULL, .root = true, .relayed = true)
 COMMAND(peer_archive, "peer-archive", NULL, "UNIT", "",
 	NULL, .root = true, .relayed = true)
+COMMAND(share, "share", NULL, "STEP", "",
+	NULL, .root = true, .relayed = true)
 /* For vmtwin-ready. */
 COMMAND(finish, "finish", NULL, "UNIT", "",
+	NULL, .root = true)
+COMMAND(take_over, "take-over", NULL, "UNIT", "",
 	NULL, .root = true)
 /* clang-format on */
 #undef COMMAND

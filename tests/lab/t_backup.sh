@@ -8,15 +8,7 @@ need "a share" nas_begins
 primary=$(vm_host) second=$(second) starts=$(boots)
 
 check "without the file the command says what to write" says 1 "no backups are configured on $primary" on "$primary" vmtwin backup
-while read -r -u 5 line; do
-	if [[ $line == scp* ]]; then
-		check "check names the host that lacks the file" grep -q "host2 lacks /etc/vmtwin/backup.conf" \
-			<(on host1 vmtwin check)
-		need "$line" copy_settings host1
-	else
-		need "$line" on host1 bash -ec "$line"
-	fi
-done 5< <(guide "Set it up")
+while read -r -u 5 line; do need "$line" on host1 bash -ec "$line"; done 5< <(guide "Set it up")
 check "one point" has_points 1
 check "the engine gives way" grep -x "19 best-effort: prio 7" "$world/priority"
 first=$(points)

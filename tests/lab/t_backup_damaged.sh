@@ -112,7 +112,8 @@ append_only() {
 	need "$what: six bytes rot on an append-only server" rot "$(file_with_data)"
 	check "$what: the backup fails" says 1 'damaged.*backup --repair' job "$second" backup vm1
 	check "$what: it leaves no point" test "$(points)" = "$before"
-	check "$what: the repair says what to do there" says 1 "$there" repair
+	check "$what: the repair wants a copy first" says 1 'add --copied' repair
+	check "$what: then it says what to do there" says 1 "$there" job "$second" backup --repair --copied --yes
 	need "$what: that is done" by_hand "$second" "echo YES | $there"
 	check "$what: the check names the points" says 1 'cannot be restored' job "$second" backup --check
 	check "$what: the next backup heals all" says 0 'all its backups are whole again' job "$second" backup vm1

@@ -34,4 +34,5 @@ need "mode sync" eval 'when_green set vm1 mode=sync && mode_becomes sync'
 after force-primary new force
 behind=$(other "$(vm_host)")
 need "the other host returns" on host1 pcs node unstandby "$behind"
-need "... and gives its branch up" wait_for 60 on "$behind" vmtwin discard-fork vm1 --yes
+need "... and gives its branch up" wait_for 60 says 0 'has a new generation id' on "$behind" vmtwin discard-fork vm1 --yes
+after "the next start after that" new when_green restart vm1

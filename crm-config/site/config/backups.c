@@ -2,6 +2,7 @@
 /* The part of vmtwin-config check that tries whether each host could make tonight's backups. */
 #include "crm-config/site/config/backups.h"
 
+#include <errno.h>
 #include <poll.h>
 #include <stdlib.h>
 #include <string.h>
@@ -69,6 +70,11 @@ void config_check_backups(const struct config_facts *f, const struct host_invent
 	if (geteuid() != 0)
 		return;
 	bool configured = backup_conf_load(&r.conf, VT_BACKUP_CONF, &fail) == 0;
+	if (fail.code == -ENOENT && !r.conf.declined && f->units > 0)
+		report_finding(out, FINDING_WARNING,
+			       "backups: none are made, and a fire or a wrong command hits both "
+			       "copies; run `vmtwin backup --init --borg ADDRESS`, or `vmtwin "
+			       "backup --decline` if the VMs are saved in another way");
 	if (configured && !host->system.backup_error[0]) {
 		int rc = backup_probe(&r, &fail);
 		report_probe(backup_host_name(), rc < 0 ? fail.text : "", out);

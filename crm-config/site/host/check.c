@@ -373,13 +373,13 @@ void host_compare_backups(const char *own, const char *other, const char *peer,
 	if (here || strcmp(other, HOST_NO_BACKUP) == 0)
 		report_finding(out, FINDING_WARNING,
 			       "backups: %s lacks " VT_BACKUP_CONF
-			       ", so it does not save the VMs whose secondary it is; copy that "
-			       "file and the password's file from %s",
+			       ", so it does not save the VMs whose secondary it is; `vmtwin "
+			       "settings` on %s says why it is not shared",
 			       here ? "this host" : peer, here ? peer : "this host");
 	else
 		report_finding(out, FINDING_WARNING,
 			       "backups: %s has another repository, or other values of keep, skip "
-			       "or hour; make " VT_BACKUP_CONF " the same on both hosts",
+			       "or hour; see `vmtwin settings`",
 			       peer);
 }
 
@@ -470,8 +470,7 @@ static void check_alerts(const struct host_audit *j)
 	else if (s->alerts == TRISTATE_NO)
 		report_finding(j->out, FINDING_WARNING,
 			       "alerts: this host would tell nobody of a failover or a lost copy; "
-			       "write 'alert = mailto:ADDRESS' into " VT_ALERT_CONF
-			       ", then run `vmtwin alert --test`");
+			       "run `vmtwin alert --add ADDRESS`");
 	else if (s->sendmail == TRISTATE_NO)
 		report_finding(j->out, FINDING_WARNING, "alerts: this host has no sendmail; `%s`",
 			       VT_INSTALL("msmtp-mta"));

@@ -2,8 +2,8 @@
 /* Evaluates the facts about a domain: its definition, machine type and memory. */
 #include <stdio.h>
 #include <string.h>
+#include <time.h>
 
-#include "backup/repository/repository.h"
 #include "base/paths.h"
 #include "crm-config/site/host/parts.h"
 #include "vm/running/live.h"
@@ -154,19 +154,6 @@ static void check_namesake(const struct host_audit *j, const struct vt_unitconf 
 					     "--keep-tpm"));
 }
 
-static void check_secrets(const struct host_audit *j, const struct vt_unitconf *u,
-			  const struct host_domain *d)
-{
-	const char *backups = j->host->own.backup_conf;
-	if (j->ready || u->drbd || !backups[0] || strcmp(backups, HOST_NO_BACKUP) == 0)
-		return;
-	char text[BACKUP_TEXT];
-	for (const struct host_need *n = d->need; n < d->need + d->needs; n++)
-		if (n->kind == DEF_SECRET)
-			report_finding(j->out, FINDING_WARNING, "%s",
-				       backup_secret_warning(u->domain, n->name, n->uuid, text));
-}
-
 /* Returns true if the unit's job keeps the VM from starting. */
 static bool check_job(const struct host_audit *j, const struct vt_unitconf *u,
 		      const struct vt_job *job)
@@ -264,7 +251,6 @@ void host_check_domain(const struct host_audit *j, unsigned number, const struct
 		return;
 	host_check_vdisks(j, number, d);
 	host_check_needs(j, u, d);
-	check_secrets(j, u, d);
 	check_leftovers(j, u, d);
 	if (d->refused[0])
 		host_report_unready(j, VT_READY_NO, VT_READY_DATA, "", "%s", d->refused);

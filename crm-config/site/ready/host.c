@@ -36,6 +36,7 @@ static void judge(struct ready_site *site, struct work *w, struct host_libvirt *
 		host_inspect_domain(libvirt, &site->unit[i], site->resource[i].config,
 				    &w->domain[i]);
 		ready_tend_job(&site->unit[i], &w->domain[i].job);
+		ready_tend_stray(&site->unit[i], site->resource[i].disabled, &w->domain[i].job);
 		if (!site->resource[i].disabled)
 			host_memory_add(&w->host.vms.memory, &w->domain[i]);
 	}

@@ -11,11 +11,14 @@
 #include "cluster/errand/claim.h"
 #include "crm-config/site/ready/tend.h"
 #include "vm/job/record.h"
+#include "vm/running/qemu_proc.h"
 
 #define INTERRUPTED ".interrupted" /* a run file: when to try which job next */
 #define FIRST_TRY_S 60		   /* a person at the terminal goes first */
 #define NEXT_TRY_S 600
 #define NEXT_TIDYING_S 10
+#define STRAY ".stray" /* a run file: when to take over which QEMU */
+#define STRAY_S 45
 
 /* Nothing but its claim tells that a job on the other host has been killed. */
 static bool is_host_record_claimed(const char *unit)
@@ -91,4 +94,22 @@ void ready_tend_job(const struct vt_unitconf *unit, struct vt_job *job)
 		tidy_when_due(unit->name, job);
 	else if (!job->runs && ready_is_writable_here(unit))
 		finish_when_due(unit->name, job);
+}
+
+void ready_tend_stray(const struct vt_unitconf *unit, bool disabled, const struct vt_job *job)
+{
+	struct vt_kv seen, now = {.len = 0};
+	pid_t qemu = qemu_proc_find(unit->domain);
+	vt_run_file_load(&seen, unit->name, STRAY);
+	if (disabled && qemu > 0 && job->kind == VT_JOB_NONE) {
+		long due_s = vt_kv_long(&seen, "due_s", 0);
+		if (vt_kv_long(&seen, "qemu", 0) != qemu)
+			due_s = seconds() + STRAY_S;
+		else if (seconds() >= due_s)
+			vt_spawn(ARGV(VMTWIN, "take-over", unit->name), 0,
+				 VT_SPAWN_DETACHED | VT_SPAWN_SILENT);
+		vt_kv_add(&now, "qemu", "%d", (int)qemu);
+		vt_kv_add(&now, "due_s", "%ld", due_s);
+	}
+	vt_run_file_save(&now, unit->name, STRAY);
 }

@@ -9,5 +9,7 @@
 uint64_t ready_sign_job(uint64_t sum, const char *unit);
 /* *job is from host_inspect_domain(). It becomes the job that runs here, if it has no record. */
 void ready_tend_job(const struct vt_unitconf *unit, struct vt_job *job);
+/* Has the cluster take over a VM that it keeps off, and that somebody has started with libvirt. */
+void ready_tend_stray(const struct vt_unitconf *unit, bool disabled, const struct vt_job *job);
 
 #endif

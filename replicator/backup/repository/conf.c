@@ -15,9 +15,12 @@
 #include "base/conf/unit_names.h"
 #include "base/os/distribution.h"
 #include "base/os/read_file.h"
+#include "base/os/stamp.h"
 #include "base/paths.h"
 #include "base/text/nearest.h"
 #include "base/text/shell.h"
+#include "base/text/text.h"
+#include "base/version.h"
 
 #define SECRET_MIN 8	    /* bytes; shorter values, such as "yes", stay readable */
 #define CLOCKS_APART_S 3600 /* a backup from further in the future had a wrong clock */
@@ -28,7 +31,8 @@ const char *const backup_engine_names[] = {"borg", "restic", "command"};
 struct parser {
 	struct backup_conf *conf;
 	const char *path;
-	unsigned seen[16]; /* the line that set each key */
+	unsigned seen[16];  /* the line that set each key */
+	uint64_t value[16]; /* the stamp of its value */
 	struct vt_fail why;
 };
 
@@ -164,6 +168,11 @@ static const char *units_fault(const char *text)
 				 : NULL;
 }
 
+static const char *disks_fault(const char *text)
+{
+	return strchr(text, '/') ? NULL : "must be units with their disks, as in vm1/vdb";
+}
+
 #define KEY(word, field, kind, ...)                                                              \
 	{                                                                                        \
 		.name = word, .syntax = VT_CONF_##kind, VT_KEY_FIELD(struct backup_conf, field), \
@@ -178,6 +187,8 @@ static const struct vt_key keys[] = {
     KEY("environment", variable[0], TEXT, .read = read_variable),
     KEY("keep", target, LIST, .read = read_keep, .preset = "7d 4w 6m", .choices = {"all"}),
     KEY("skip", skip, WORDS, VT_KEY_TEXT(units_fault)),
+    KEY("skip_disks", skip_disks, LIST, VT_KEY_TEXT(disks_fault)),
+    KEY("backups", declined, WORDS, VT_KEY_CHOICE("must be yes or no", "yes", "no")),
     KEY("hour", hour, WORDS, .read = read_hour, .preset = "1"),
     KEY("freeze", freeze, WORDS, VT_KEY_CHOICE("must be yes or no", "no", "yes")),
     KEY("rate_mib", rate_mib, MIB, VT_KEY_NUMBER(0, 1000000), .choices = {"0"}, .suffixes = "/s"),
@@ -218,6 +229,7 @@ static int take_pair(void *ctx, unsigned line, const char *name, const char *val
 	struct parser *p = ctx;
 	const struct vt_key *key = find_key(name);
 	const char *names[KEYS];
+	uint64_t stamp = vt_stamp(0, value, strlen(value));
 	for (size_t i = 0; i < KEYS; i++)
 		names[i] = keys[i].name;
 	const char *near = key ? NULL : vt_nearest(name, names, KEYS);
@@ -225,14 +237,23 @@ static int take_pair(void *ctx, unsigned line, const char *name, const char *val
 		vt_fail(&p->why, -EINVAL, "unknown key '%.64s'; did you mean '%s'?", name, near);
 	else if (!key)
 		vt_fail(&p->why, -EINVAL, "unknown key '%.64s'; see vmtwin-backup.conf(5)", name);
+	else if (p->seen[key - keys] && p->value[key - keys] == stamp)
+		return 0; /* it was appended on both hosts, which share the file */
 	else if (p->seen[key - keys] && key->read != read_variable)
 		vt_fail(&p->why, -EINVAL, "'%s' is already set in line %u", name,
 			p->seen[key - keys]);
-	else if (set_key(p, key, value) == 0)
-		p->seen[key - keys] = line;
-	if (p->why.code)
+	else
+		set_key(p, key, value);
+	if (!key || p->why.code)
 		return vt_fail(fail, -EINVAL, "%s:%u: %s", p->path, line, p->why.text);
+	p->seen[key - keys] = line;
+	p->value[key - keys] = stamp;
 	return 0;
+}
+
+int backup_conf_pairs(const char *text, vt_conf_pair pair, void *ctx)
+{
+	return vt_conf_parse(text, VT_BACKUP_CONF, find_key, pair, ctx, &(struct vt_fail){0});
 }
 
 int backup_conf_parse(struct backup_conf *conf, const char *text, const char *path,
@@ -248,7 +269,7 @@ int backup_conf_parse(struct backup_conf *conf, const char *text, const char *pa
 		blank_logins(why.text);
 		return vt_fail(fail, -EINVAL, "%s", why.text);
 	}
-	if (!conf->target[0])
+	if (!conf->target[0] && !conf->declined)
 		return vt_fail(fail, -EINVAL,
 			       "%s names no repository; add a line 'borg = REPOSITORY' or 'restic "
 			       "= REPOSITORY'",
@@ -288,17 +309,22 @@ static int check_file(const char *path, bool secret, struct vt_fail *fail)
 int backup_conf_load(struct backup_conf *conf, const char *path, struct vt_fail *fail)
 {
 	char text[VT_CONF_FILE_MAX];
+	conf->declined = false;
 	int rc = check_file(path, false, fail);
 	if (rc == -ENOENT)
 		return vt_fail(fail, rc,
-			       "no backups are configured on %s; write 'borg = REPOSITORY' or "
-			       "'restic = REPOSITORY' into %s there, as vmtwin-backup.conf(5) "
-			       "describes",
-			       backup_host_name(), path);
+			       "no backups are configured on %s; run `vmtwin backup --init --borg "
+			       "ADDRESS`, as " VT_GUIDE "BACKUP.md describes",
+			       backup_host_name());
 	if (rc == 0)
 		rc = vt_read_file(path, text, sizeof text, fail);
 	if (rc == 0)
 		rc = backup_conf_parse(conf, text, path, fail);
+	if (rc == 0 && conf->declined)
+		return vt_fail(fail, -ENOENT,
+			       "%s says 'backups = no'; to have some, run `vmtwin backup --init "
+			       "--borg ADDRESS`",
+			       path);
 	if (rc == 0 && conf->skip[0])
 		vt_units_named(VT_UNIT_DIR, conf->skip, sizeof conf->skip);
 	return rc;
@@ -330,17 +356,17 @@ int backup_conf_check_host(const struct backup_conf *conf, char program[VT_PATH_
 			   struct vt_fail *fail)
 {
 	int rc = find_program(conf, program, fail);
-	if (rc == 0 && (conf->variables > 0 ||
-			(conf->engine != BACKUP_COMMAND && strcmp(conf->target, conf->shown) != 0)))
+	if (rc == 0 && !conf->is_draft &&
+	    (conf->variables > 0 ||
+	     (conf->engine != BACKUP_COMMAND && strcmp(conf->target, conf->shown) != 0)))
 		rc = check_file(VT_BACKUP_CONF, true, fail);
 	if (rc < 0 || conf->engine == BACKUP_COMMAND)
 		return rc;
 	rc = check_file(conf->password_file, true, fail);
 	if (rc == -ENOENT)
 		return vt_fail(fail, -ENOKEY,
-			       "%s lacks %s; copy it from the other host, or write the "
-			       "repository's password into it. For a new repository, run `vmtwin "
-			       "backup --init`",
+			       "%s lacks %s; write the repository's password into it. For a new "
+			       "repository, run `vmtwin backup --init`",
 			       backup_host_name(), conf->password_file);
 	return rc;
 }
@@ -360,6 +386,11 @@ bool backup_conf_skips(const struct backup_conf *conf, const char *unit)
 		if ((at == conf->skip || strchr(" ,", at[-1])) && strchr(" ,", at[len]))
 			return true;
 	return false;
+}
+
+bool backup_conf_skips_disk(const struct backup_conf *conf, const char *unit, const char *disk)
+{
+	return vt_word_in(conf->skip_disks, VT_WORD("%s/%s", unit, disk));
 }
 
 /*

@@ -7,6 +7,7 @@
 #include <stdint.h>
 #include <time.h>
 
+#include "base/conf/conffile.h"
 #include "base/conf/digest.h"
 #include "base/conf/unitconf.h"
 
@@ -33,7 +34,10 @@ struct backup_conf {
 	uint32_t patience_s;
 	/* time without a good backup until the alarm */
 	uint32_t alarm_after_s;
+	char skip_disks[4096]; /* UNIT/DISK of those that are saved in another way */
 	bool freeze;
+	bool declined; /* backups = no */
+	bool is_draft; /* no file has it yet */
 };
 
 /*
@@ -45,9 +49,11 @@ int backup_conf_parse(struct backup_conf *conf, const char *text, const char *pa
 /*
  * Reads and parses the file at `path`, normally VT_BACKUP_CONF, and refuses one that anybody but
  * root could have written. Returns 0, or a negative errno with a message in `fail`. -ENOENT means
- * that no backups are configured on this host.
+ * that no backups are configured on this host; conf->declined is then valid.
  */
 int backup_conf_load(struct backup_conf *conf, const char *path, struct vt_fail *fail);
+/* Calls `pair` for each key and value of a valid text, in their plain form. Returns 0. */
+int backup_conf_pairs(const char *text, vt_conf_pair pair, void *ctx);
 /* Writes a digest of the settings that both hosts should agree on. No secret goes into it. */
 void backup_conf_digest(const struct backup_conf *conf, char digest[VT_HASH_MAX]);
 /* Returns true if the repository is on a disk or share of this host, so its files can be reached.
@@ -58,6 +64,8 @@ static inline bool backup_is_local(const struct backup_conf *conf)
 }
 /* Returns true if `skip` lists this unit, so that the timer does not back it up. */
 bool backup_conf_skips(const struct backup_conf *conf, const char *unit);
+/* Returns true if a backup that lacks this disk of the unit is to count as whole. */
+bool backup_conf_skips_disk(const struct backup_conf *conf, const char *unit, const char *disk);
 /* Returns true if `moment` is more than an hour after `now`, so a clock was or is wrong. */
 bool backup_is_future(time_t moment, time_t now);
 /*

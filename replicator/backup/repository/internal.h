@@ -19,6 +19,7 @@
 #define BYTES_NOTE "bytes="
 #define FORMAT_NOTE "format="
 #define UUID_NOTE "uuid="
+#define PARTIAL_NOTE "partial"
 #define HEX "0123456789abcdef"
 #define RESTIC_ID_BYTES 64
 /* Matches the time in a name. No unit has capital letters, so it matches no part of a unit. */

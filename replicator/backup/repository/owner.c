@@ -50,7 +50,7 @@ static void read_notes(const struct backup_repository *r, struct backup_point *p
 	int rc = engine_run(&call, NULL);
 	p->unopened = rc == -EUCLEAN;
 	if (rc == 0 && json && backup_points_decode(&one, BACKUP_BORG, json, "") == 0)
-		backup_points_inherit(&(struct backup_points){p, 1}, &one);
+		backup_points_inherit(&(struct backup_points){.point = p, .count = 1}, &one);
 	free(one.point);
 	free(json);
 }

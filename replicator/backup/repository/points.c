@@ -5,12 +5,10 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/param.h>
-#include <unistd.h>
 
 #include "backup/repository/internal.h"
 #include "base/text/json_read.h"
 #include "base/text/shell.h"
-#include "vm/definition/definition.h"
 
 #define PREFIX "vmtwin-"
 #define TIME_FORM "%Y%m%dT%H%M%SZ"
@@ -61,6 +59,8 @@ static void take_notes(struct backup_point *p, const char *notes)
 	for (const char *value; *notes; notes += strspn(notes, " ")) {
 		if ((value = behind(notes, BYTES_NOTE)))
 			p->data_bytes = strtoull(value, NULL, 10) & INT64_MAX;
+		else if (behind(notes, PARTIAL_NOTE))
+			p->partial = true;
 		else if ((value = behind(notes, FORMAT_NOTE)))
 			p->format = strtoul(value, NULL, 10);
 		else if ((value = behind(notes, UUID_NOTE)) &&
@@ -105,6 +105,13 @@ static const struct json_object *list_in(const struct json_object *all, enum bac
 	return engine == BACKUP_BORG ? vt_json_get(all, "archives") : all;
 }
 
+/* restic always encrypts. borg's other modes at most authenticate. */
+static bool is_encrypted(const struct json_object *all, enum backup_engine engine)
+{
+	const char *mode = vt_json_get_text(vt_json_get(all, "encryption"), "mode");
+	return engine == BACKUP_RESTIC || behind(mode, "repokey") || behind(mode, "keyfile");
+}
+
 long backup_archives_count(enum backup_engine engine, const char *json)
 {
 	struct json_object *all = json_tokener_parse(json);
@@ -137,6 +144,7 @@ int backup_points_decode(struct backup_points *points, enum backup_engine engine
 		if (ours)
 			points->point[points->count++] = p;
 	}
+	points->encrypted = is_encrypted(all, engine);
 	json_object_put(all);
 	if (!points->point)
 		return is_list ? -ENOMEM : -EBADMSG;
@@ -154,6 +162,7 @@ void backup_points_inherit(struct backup_points *points, const struct backup_poi
 				continue;
 			memcpy(p->uuid, known->uuid, sizeof p->uuid);
 			p->holds_no_vm = known->holds_no_vm;
+			p->partial |= known->partial;
 			p->format = MAX(p->format, known->format);
 			p->data_bytes = MAX(p->data_bytes, known->data_bytes);
 		}
@@ -273,28 +282,4 @@ const struct backup_point *backup_pick(const struct backup_points *points,
 			"of the backups that `vmtwin backup --list` shows",
 			unit);
 	return NULL;
-}
-
-const char *backup_secret_warning(const char *domain, const char *secret, const char *uuid,
-				  char out[BACKUP_TEXT])
-{
-	const char *id = uuid[0] ? uuid : "UUID";
-	const char *file = VT_WORD(DEF_SECRET_DIR "/%s.base64", id),
-		   *definition = VT_WORD("%s.xml", id);
-	/* libvirt does not hand out the value of a private secret, but root can read its file.
-	 * Since 12.1 that file has another name, and is encrypted with a key of its host. */
-	bool plain =
-	    access(file, F_OK) == 0 || access(VT_WORD(DEF_SECRET_DIR "/%s", definition), F_OK) != 0;
-	const char *export =
-	    plain ? VT_SHELL("virsh", "secret-dumpxml", id, VT_INTO, definition, VT_AND, "cp", file,
-			     ".")
-		  : VT_SHELL("virsh", "secret-dumpxml", id, VT_INTO, definition, VT_AND, "virsh",
-			     "secret-get-value", id, VT_INTO, VT_WORD("%s.base64", id));
-	snprintf(out, BACKUP_TEXT,
-		 "backups of domain %.128s do not contain libvirt's secret %.200s, and are useless "
-		 "without it; export it, and keep both files with the repository's password, away "
-		 "from these hosts: `%s`%s%s",
-		 domain, secret, export, uuid[0] ? "" : "; `virsh secret-list` has the UUID",
-		 plain ? "" : "; if the secret is private, keep its original passphrase instead");
-	return out;
 }

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "backup/repository/internal.h"
+#include "backup/repository/roll.h"
 #include "backup/repository/save.h"
 #include "base/os/spawn.h"
 #include "base/text/shell.h"
@@ -14,6 +15,8 @@ int backup_delete(const struct backup_repository *r, const struct backup_point *
 {
 	struct vt_fail why = {0};
 	const char *archive = VT_WORD("::%s", point->id);
+	if (point->good && backup_roll_strike(r, point->name, fail) < 0)
+		return fail->code;
 	int rc = ENGINE_WRITE(r, &why,
 			      r->conf.engine == BACKUP_BORG ? ARGV("delete", "--force", archive)
 							    : ARGV("forget", point->id));
@@ -43,9 +46,14 @@ static int delete_each(const struct backup_repository *r, const struct backup_vm
 	const char *words[ENGINE_WORDS_MAX + 1] = {"delete", "--force", "::"};
 	bool borg = r->conf.engine == BACKUP_BORG;
 	size_t first = borg ? 3 : 1, count = first;
-	for (size_t i = 0; i < r->points.count && count < ENGINE_WORDS_MAX; i++)
-		if (is_meant(&r->points.point[i], vm))
-			words[count++] = r->points.point[i].id;
+	for (size_t i = 0; i < r->points.count && count < ENGINE_WORDS_MAX; i++) {
+		const struct backup_point *p = &r->points.point[i];
+		if (!is_meant(p, vm))
+			continue;
+		if (p->good && backup_roll_strike(r, p->name, fail) < 0)
+			return fail->code;
+		words[count++] = p->id;
+	}
 	words[0] = borg ? "delete" : "forget";
 	words[count] = NULL;
 	if (count == first)
@@ -92,8 +100,19 @@ int backup_prune(struct backup_repository *r, const struct backup_vm *vm, struct
 	return prune_listed(r, vm, fail);
 }
 
-int backup_compact(const struct backup_repository *r, struct vt_fail *fail)
+static int check_none_missing(struct backup_repository *r, struct vt_fail *fail)
 {
+	if (r->conf.engine != BACKUP_RESTIC)
+		return 0;
+	if (backup_list_names(r, fail) < 0)
+		return fail->code;
+	return backup_roll_call(r, fail);
+}
+
+int backup_compact(struct backup_repository *r, struct vt_fail *fail)
+{
+	if (check_none_missing(r, fail) < 0)
+		return fail->code;
 	return ENGINE_WRITE(r, fail, ARGV(r->conf.engine == BACKUP_BORG ? "compact" : "prune"),
 			    .silent_s = SERVER_WORKS_S);
 }
@@ -108,6 +127,8 @@ int backup_make_room(struct backup_repository *r, char *const *units, int count,
 		const struct backup_vm vm = backup_vm_of(units[i]);
 		rc = prune_listed(r, &vm, fail);
 	}
+	if (rc == 0)
+		rc = check_none_missing(r, fail);
 	/*
 	 * restic needs room for the packs that it rewrites, so the unused packs are deleted first.
 	 */

@@ -209,7 +209,7 @@ int backup_mount_check(const struct backup_mount *m, bool suspected, struct vt_f
 	bool ended = statfs(m->at, &unused) != 0 || vt_mount_at(m->at, NULL, 0, NULL) != 1;
 	if (!ended && !suspected)
 		return 0;
-	bool is_read = backup_is_small(&(struct backup_points){&point, 1});
+	bool is_read = backup_is_small(&(struct backup_points){.point = &point, .count = 1});
 	if (is_read && backup_read_point(m->repository, &point, fail) < 0)
 		return fail->code;
 	if (ended)
@@ -247,9 +247,8 @@ static int copy_from_mount(struct engine_call call, const struct backup_point *p
 			      VT_WORD(VT_CACHE_DIR "/fetch.%d", getpid()), false, fail);
 	if (rc < 0)
 		return rc;
-	call.words = ARGV("/bin/cp", "--archive", "--sparse=always",
-			  VT_WORD("%s/" BACKUP_FILES, m.directory),
-			  VT_WORD("%s/" BACKUP_UNIT_FILE, m.directory), ".");
+	call.words =
+	    ARGV("/bin/cp", "--archive", "--sparse=always", VT_WORD("%s/.", m.directory), ".");
 	rc = engine_run(&call, fail);
 	backup_unmount(&m);
 	return rc;

@@ -12,10 +12,11 @@
 #include "backup/repository/conf.h"
 #include "base/version.h"
 
-/* docs/internals/DISK-FORMAT.md describes a point. It holds these two, and nothing else. */
+/* docs/internals/DISK-FORMAT.md describes a point. It holds these, and nothing else. */
 #define BACKUP_FORMAT 2
-#define BACKUP_FILES "files"	     /* the unit's directory, as the view showed it */
-#define BACKUP_UNIT_FILE "unit.conf" /* the unit's file on the host that made the point */
+#define BACKUP_FILES "files"	      /* the unit's directory, as the view showed it */
+#define BACKUP_UNIT_FILE "unit.conf"  /* the unit's file on the host that made the point */
+#define BACKUP_SECRETS "secrets.json" /* if the VM has any, and the repository is encrypted */
 
 #define BACKUP_SITE_TEXT 9
 #define BACKUP_NAME_TEXT 128
@@ -30,6 +31,7 @@ struct backup_point {
 	/* This pair has made the backup. On a new pair, this is false for all backups. */
 	bool own;
 	bool good;
+	bool partial;		     /* it lacks a disk or a key of its VM */
 	bool damaged;		     /* as far as a check of this process has found */
 	char uuid[BACKUP_UUID_TEXT]; /* of the VM; "": not known. See backup_identify() */
 	bool holds_no_vm;	     /* it has a point's name, but no unit's file */
@@ -43,6 +45,7 @@ struct backup_point {
 struct backup_points {
 	struct backup_point *point; /* to be freed */
 	size_t count;
+	bool encrypted; /* their repository is */
 };
 
 /* Identifies the VM whose points are wanted. */
@@ -87,13 +90,6 @@ size_t backup_count_namesakes(const struct backup_points *points, const struct b
 const struct backup_point *backup_pick(const struct backup_points *points,
 				       const struct backup_vm *vm, const char *requested,
 				       time_t now, struct vt_fail *fail);
-
-/*
- * Writes a warning to `out` that backups of `domain` lack the libvirt secret `secret`, with the
- * command that exports it. `uuid` is the secret's, or "" if it is not known. Returns `out`.
- */
-const char *backup_secret_warning(const char *domain, const char *secret, const char *uuid,
-				  char out[BACKUP_TEXT]);
 
 /*
  * A callback that runs about once a second while an engine works. It returns 0 to continue, or a

@@ -8,6 +8,7 @@
 #include <errno.h>
 #include <fnmatch.h>
 #include <fts.h>
+#include <glib.h>
 #include <inttypes.h>
 #include <linux/sockios.h>
 #include <poll.h>
@@ -87,6 +88,8 @@ static const char *notes_of(const struct backup_point *p, char between, char out
 	snprintf(out, BACKUP_NAME_TEXT,
 		 BYTES_NOTE "%" PRIu64 "%c" FORMAT_NOTE "%d%c" UUID_NOTE "%s", p->data_bytes,
 		 between, BACKUP_FORMAT, between, p->uuid);
+	if (p->partial)
+		g_strlcat(out, VT_WORD("%c" PARTIAL_NOTE, between), BACKUP_NAME_TEXT);
 	return out;
 }
 
@@ -154,11 +157,17 @@ static int create_archive(struct backup_save *s, const char *directory, struct v
 				      .input = g.socket,
 				      .tick = &(struct backup_tick){keep_gate, &g}};
 	g.call.variable = s->damaged ? "BORG_CACHE_DIR=" VT_CACHE_DIR "/none" : NULL;
-	g.call.words = ARGV("create", "--chunker-params", CHUNKS, "--sparse",
-			    "--files-cache=disabled", "--noflags", LEFT_OUT, "--list", "--filter=E",
-			    "--comment", notes_of(&s->point, ' ', notes), "--stdin-name",
-			    BACKUP_UNIT_FILE, "--stdin-mode=0600", VT_WORD("::%s", s->point.name),
-			    BACKUP_FILES, "-", s->damaged ? "--no-cache-sync" : NULL);
+	g_autoptr(GStrvBuilder) builder = g_strv_builder_new();
+	g_strv_builder_add_many(builder, "create", "--chunker-params", CHUNKS, "--sparse",
+				"--files-cache=disabled", "--noflags", LEFT_OUT, "--list",
+				"--filter=E", "--comment", notes_of(&s->point, ' ', notes),
+				"--stdin-name", BACKUP_UNIT_FILE, "--stdin-mode=0600",
+				s->damaged ? "--no-cache-sync" : NULL, NULL);
+	g_strv_builder_add_many(builder, VT_WORD("::%s", s->point.name), BACKUP_FILES,
+				s->has_secrets ? BACKUP_SECRETS : NULL, NULL);
+	g_strv_builder_add(builder, "-");
+	g_auto(GStrv) words = g_strv_builder_end(builder);
+	g.call.words = (const char *const *)words;
 	/* An empty file would seem to have been read already, so one byte is sent. */
 	const char *file = text[0] ? text : "\n";
 	ssize_t sent = send(g.socket[1], file, strlen(file), MSG_DONTWAIT);
@@ -241,7 +250,7 @@ static int save_with_restic(struct backup_save *s, const char *directory, struct
 				  ARGV("backup", "--quiet", "--force", LEFT_OUT, "--host", series,
 				       "--tag", s->point.name, "--tag",
 				       notes_of(&s->point, ',', notes), BACKUP_FILES,
-				       BACKUP_UNIT_FILE),
+				       BACKUP_UNIT_FILE, s->has_secrets ? BACKUP_SECRETS : NULL),
 				  .directory = directory);
 	if (rc == 0)
 		rc = s->confirm(s->ctx, fail);

@@ -13,10 +13,9 @@
 #include "base/report/outcome.h"
 
 /* The way out of a repository that cannot be repaired. */
-#define BACKUP_BEGIN_ANEW                                                                      \
-	"Begin a new repository on a sound disk: write its address into " VT_BACKUP_CONF       \
-	" on both hosts, and run `vmtwin backup --init`. For the old backups, see \"Damage\" " \
-	"in " BACKUP_GUIDE
+#define BACKUP_BEGIN_ANEW                                                                        \
+	"Begin a new repository on a sound disk with `vmtwin backup --init --borg ADDRESS`, or " \
+	"--restic. For the old backups, see \"Damage\" in " BACKUP_GUIDE
 /* Follows the description of damage that comes and goes. */
 #define BACKUP_UNRELIABLE                                                                       \
 	", so the fault is probably not on the disk. Check the cables, the disk's adapter and " \
@@ -38,9 +37,10 @@ void backup_flush_cache(void);
 
 struct backup_save {
 	struct backup_repository *repository;
-	struct backup_point point; /* the caller sets unit, uuid and moment */
+	struct backup_point point; /* the caller sets unit, uuid, moment and partial */
 	bool damaged;		   /* the repository may lack data that its points name */
 	bool unchecked;		   /* the last reading of the repository has failed */
+	bool has_secrets;	   /* the directory has BACKUP_SECRETS too */
 	bool reads_back;	   /* the point stays only if all of it can be read */
 	/* Is called when the engine has read the files. Only if it returns 0 is there a point. */
 	int (*confirm)(void *ctx, struct vt_fail *fail);
@@ -82,7 +82,7 @@ int backup_prune(struct backup_repository *r, const struct backup_vm *vm, struct
 /*
  * Frees the space of all deleted points. Returns 0, or a negative errno with a message in `fail`.
  */
-int backup_compact(const struct backup_repository *r, struct vt_fail *fail);
+int backup_compact(struct backup_repository *r, struct vt_fail *fail);
 /*
  * Makes room in a full repository: prunes the points of `count` units, which may be 0, frees the
  * space of all deleted points, and refreshes r->points. Returns 0, or a negative errno with a

@@ -9,6 +9,7 @@
 #include <unistd.h>
 
 #include "backup/repository/internal.h"
+#include "backup/repository/roll.h"
 #include "backup/repository/save.h"
 #include "base/os/boot_id.h"
 #include "base/os/read_file.h"
@@ -115,5 +116,7 @@ int backup_init(const struct backup_repository *r, struct vt_fail *fail)
 	if (rc < 0 && made)
 		/* It would be mistaken for the repository's password. */
 		unlink(conf->password_file);
-	return rc;
+	if (rc < 0)
+		return rc;
+	return backup_roll_strike(r, NULL, fail);
 }

@@ -19,14 +19,16 @@
  * with its unit. The columns are the kind, its file's suffix, its key in JSON, and the kind whose
  * next outcome ends it (VT_OUTCOMES: none). VT_DAMAGED_BACKUP says that the last good backup cannot
  * be restored, nor any other. A read-back concerns the repository, so all units have the same one.
+ * So does a roll call, which has a text while backups are missing.
  */
-#define VT_OUTCOME_TABLE(ROW)                                               \
-	ROW(VT_GOOD_BACKUP, "backup", "good", VT_DAMAGED_BACKUP)            \
-	ROW(VT_DAMAGED_BACKUP, "damaged_backup", "damaged", VT_GOOD_BACKUP) \
-	ROW(VT_FAILED_BACKUP, "failed_backup", "failed", VT_GOOD_BACKUP)    \
-	ROW(VT_LAST_DRILL, "drill", "drill", VT_OUTCOMES)                   \
-	ROW(VT_READ_BACK, "read_back", "read_back", VT_OUTCOMES)            \
-	ROW(VT_FAILED_READ_BACK, "failed_read_back", "failed_read_back", VT_READ_BACK)
+#define VT_OUTCOME_TABLE(ROW)                                                          \
+	ROW(VT_GOOD_BACKUP, "backup", "good", VT_DAMAGED_BACKUP)                       \
+	ROW(VT_DAMAGED_BACKUP, "damaged_backup", "damaged", VT_GOOD_BACKUP)            \
+	ROW(VT_FAILED_BACKUP, "failed_backup", "failed", VT_GOOD_BACKUP)               \
+	ROW(VT_LAST_DRILL, "drill", "drill", VT_OUTCOMES)                              \
+	ROW(VT_READ_BACK, "read_back", "read_back", VT_OUTCOMES)                       \
+	ROW(VT_FAILED_READ_BACK, "failed_read_back", "failed_read_back", VT_READ_BACK) \
+	ROW(VT_ROLL_CALL, "roll_call", "roll_call", VT_OUTCOMES)
 
 #define VT_OUTCOME_KIND(kind, ...) kind,
 enum vt_outcome_kind { VT_OUTCOME_TABLE(VT_OUTCOME_KIND) VT_OUTCOMES };
@@ -49,7 +51,7 @@ enum vt_damage {
 struct vt_outcome {
 	int64_t time;	/* since 1970: a good backup's moment, else the end. 0: there is none */
 	long seconds;	/* that the backup took, or the guest until its agent answered */
-	char text[512]; /* why it has failed or is unproven, or the damage; else "" */
+	char text[512]; /* why it has failed, is partial or unproven, or the damage; else "" */
 	/* Of a drill: */
 	enum vt_drill_result result;
 	char source[128]; /* what was booted: "the copy on host2", "the backup of ..." */

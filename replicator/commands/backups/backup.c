@@ -37,16 +37,16 @@ static bool has_fresh_point(struct backup *b)
 	const struct backup_points *points = &b->repository.points;
 	const struct backup_vm vm = backup_vm_of(b->unit);
 	bool trusted = !b->reading.damage && !backup_is_unchecked(b);
-	time_t fresh = 0;
+	const struct backup_point *fresh = NULL;
 	backup_identify(&b->repository, &vm);
 	for (size_t i = 0; i < points->count; i++) {
 		const struct backup_point *p = &points->point[i];
 		if (p->own && p->good && trusted && backup_is_of(p, &vm) &&
 		    backup_is_fresh(&b->repository.conf, p->moment, time(NULL)))
-			fresh = p->moment;
+			fresh = p;
 	}
 	if (fresh && !is_recorded(b))
-		record(b, VT_GOOD_BACKUP, fresh, "");
+		backup_record(b, b->unit, VT_GOOD_BACKUP, backup_outcome_of(fresh));
 	return fresh || is_recorded(b);
 }
 
@@ -59,7 +59,7 @@ static enum exit_code failed(const struct backup *b, const char *why)
 static bool may_prune(const struct backup *b)
 {
 	return backup_prunes(&b->repository.conf) && b->reading.damage <= VT_DAMAGE_HEALED &&
-	       !b->repository.unopened;
+	       !b->repository.unopened && !b->misses_points;
 }
 
 /* Tries to remove the cause of `error`. Returns true if a second attempt may succeed. */
@@ -131,16 +131,18 @@ static enum exit_code save_here(struct backup *b, const struct vt_unitconf *unit
 	/* The VM may have been deleted meanwhile, and another one may get its name. */
 	bool is_still_there = strcmp(backup_vm_of(b->unit).uuid, vm.uuid) == 0;
 	if (is_still_there && rc == 0)
-		record(b, VT_GOOD_BACKUP, b->save.point.moment, "");
+		record(b, VT_GOOD_BACKUP, b->save.point.moment, b->lack);
 	else if (is_still_there)
 		record(b, VT_FAILED_BACKUP, time(NULL), fail.text);
 	if (rc < 0)
 		return failed(b, fail.text);
 	b->has_saved = true;
+	backup_call_roll(b);
 	job_print(&b->job, "saved as %s, in %s", b->save.point.name,
 		  vt_duration_text(backup_took_s(b), took));
 	if (may_prune(b))
 		prune(b);
+	backup_exchange_rolls(b);
 	return EX_DONE;
 }
 
@@ -229,21 +231,6 @@ static enum exit_code back_up_units(struct backup *b, const char *unit)
 	return code;
 }
 
-static enum exit_code make_repository(const struct backup_repository *r)
-{
-	struct vt_fail fail = {0};
-	if (backup_init(r, &fail) < 0)
-		return vt_error(EX_FAILED, "no repository was made: %s", fail.text);
-	printf("The repository %s is ready. Its password is in %s.\n\n"
-	       "1. Keep that password away from both hosts, on paper or in a password manager.\n"
-	       "   When the hosts are lost, nobody can read the backups without it.\n"
-	       "2. Copy that file and " VT_BACKUP_CONF " to the other host, with mode 600.\n"
-	       "3. Try it: `vmtwin check`, then `vmtwin backup`.\n"
-	       "   From then on each VM is saved once a night.\n",
-	       r->conf.shown, r->conf.password_file);
-	return EX_DONE;
-}
-
 /* Prints two lines: the digest of the settings or "none", and then what is wrong, if anything. */
 static enum exit_code probe(struct backup_repository *r)
 {
@@ -269,35 +256,44 @@ enum exit_code backup_command(const struct vt_call *call)
 	b.if_due = vt_given(call, "due");
 	bool list = vt_given(call, "list"), init = vt_given(call, "init");
 	bool check = vt_given(call, "check"), deletes = vt_given(call, "delete-damaged");
-	bool repairs = vt_given(call, "repair");
-	const struct backup_consent consent = {vt_given(call, "yes"), vt_given(call, "shared")};
-	int for_all = init + b.if_due + check + deletes + repairs + vt_given(call, "probe");
+	bool repairs = vt_given(call, "repair"), declines = vt_given(call, "decline");
+	const char *doomed = vt_value(call, "delete", NULL);
+	const struct backup_consent consent = {.copied = vt_given(call, "copied"),
+					       .yes = vt_given(call, "yes"),
+					       .shared = vt_given(call, "shared")};
+	int for_all = init + declines + b.if_due + check + deletes + !!doomed + repairs +
+		      vt_given(call, "probe");
+	int engines = vt_given(call, "borg") + vt_given(call, "restic");
 	if (list + for_all > 1 || (vt_given(call, "json") && !list) || (call->unit && for_all) ||
-	    ((consent.yes || consent.shared) && !repairs))
+	    (consent.yes && !repairs && !doomed) ||
+	    ((consent.shared || consent.copied) && !repairs) || engines > init ||
+	    vt_given(call, "existing") > engines)
 		return vt_error(EX_BAD_USAGE,
 				"these arguments do not go together; see `vmtwin backup --help`");
 	if (vt_given(call, "probe"))
 		return probe(&b.repository);
+	if (init || declines)
+		return backup_set_up(&b, call);
 	if (backup_conf_load(&b.repository.conf, VT_BACKUP_CONF, &fail) < 0) {
 		if (job_is_relayed() && fail.code != -ENOENT)
 			return vt_error(EX_FAILED, "on the other host: %s", fail.text);
 		return vt_error(EX_FAILED, "%s", fail.text);
 	}
-	if (init)
-		return make_repository(&b.repository);
 	b.unit_count = vt_unit_files(VT_UNIT_DIR, &b.units);
 	if (list) {
 		backup_print_known_damage(&b);
 		return backup_print_list(&b.repository, call->unit, vt_given(call, "json"));
 	}
 	enum exit_code code = job_begin(&b.job);
-	/* One unit's job begins on the host that saves it. A repair may ask, and the timer is
-	 * silent. */
-	bool enters_here = !call->unit && !repairs && !b.if_due;
+	/* One unit's job begins on the host that saves it. A repair or a deletion may ask, and the
+	 * timer is silent. */
+	bool enters_here = !call->unit && !repairs && !doomed && !b.if_due;
 	if (code != EX_DONE || (enters_here && !enter(&b, &code)))
 		return gate_close(&b.job, code);
 	if (repairs)
 		code = backup_check_and_repair(&b, &consent);
+	else if (doomed)
+		code = backup_list_and_delete(&b, doomed, consent.yes);
 	else if (check || deletes)
 		code = backup_check(&b, deletes);
 	else
@@ -308,20 +304,31 @@ enum exit_code backup_command(const struct vt_call *call)
 const char backup_help[] =
     "Usage: vmtwin backup [UNIT]\n"
     "       vmtwin backup --list [UNIT] [--json]\n"
-    "       vmtwin backup --init\n"
+    "       vmtwin backup --init [--borg ADDRESS | --restic ADDRESS] [--existing]\n"
+    "       vmtwin backup --decline\n"
+    "       vmtwin backup --delete POINT|UUID|missing [--yes]\n"
     "       vmtwin backup --check | --delete-damaged\n"
-    "       vmtwin backup --repair [--shared] [--yes]\n"
+    "       vmtwin backup --repair [--shared] [--copied] [--yes]\n"
     "       vmtwin backup --due\n\n"
     "Saves the VM now, or all VMs one after the other, to the borg or restic repository "
     "that\n" VT_BACKUP_CONF " names. The secondary does the work, and the VM keeps running.\n"
     "Type it on either host. A timer does the same once a night; see vmtwin-backup.conf(5).\n\n"
     "  --list   show the backups that can be restored\n"
     "  --json   print that list as JSON\n"
-    "  --init   make the repository, and a password if there is none\n"
+    "  --init   make the repository and a password, and give both hosts the settings\n"
+    "  --borg, --restic\n"
+    "           the repository's address; '-' reads one with a password from the input\n"
+    "  --existing\n"
+    "           use a repository that exists; its password is read from the input\n"
+    "  --decline\n"
+    "           say that this site wants no backups from vmtwin\n"
+    "  --delete delete one backup, or all of the VM with this UUID, as --list shows it;\n"
+    "           'missing' gives up those that have vanished from the repository\n"
     "  --check  read all of the repository now, and name damaged backups; each night\n"
     "           reads a share\n"
     "  --repair read all of it again, say what is damaged, ask, and take that data out\n"
     "  --shared repair it although it has archives of other machines\n"
+    "  --copied repair it although the replaced files cannot be kept; you have a copy\n"
     "  --yes    do not ask\n"
     "  --delete-damaged\n"
     "           read all of it again, and delete the backups that still lack data\n"

@@ -13,6 +13,7 @@ struct backup {
 	char **units; /* the names of all units of this host */
 	int unit_count;
 	bool has_read, has_saved, has_pruned, has_made_room; /* in this run */
+	bool misses_points;				     /* see backup_call_roll() */
 	struct vt_outcome reading; /* the last VT_READ_BACK of this repository */
 	/* The state of the current turn (see backup_take_turn()): */
 	const char *unit; /* the unit being saved, or any unit that shows the other host's state */
@@ -21,6 +22,7 @@ struct backup {
 	struct backup_tick tick;
 	/* The state of the unit that is being saved: */
 	struct backup_save save;
+	char lack[400]; /* why the point is partial */
 	struct view view;
 	struct job_bar bar;
 	int task;
@@ -108,7 +110,17 @@ int backup_record_damage(struct backup *b, const char *what, struct vt_fail *fai
  * EX_FAILED also if damage remains.
  */
 enum exit_code backup_check(struct backup *b, bool deletes);
+/* Takes a turn and runs --delete. Returns an exit code. */
+enum exit_code backup_list_and_delete(struct backup *b, const char *what, bool yes);
+/* Records the outcome for each unit, because it is one of the repository. */
+void backup_record_for_all(const struct backup *b, enum vt_outcome_kind kind,
+			   const struct vt_outcome *outcome);
+/* Returns the newest outcome of that kind that any unit has. */
+struct vt_outcome backup_newest_outcome(const struct backup *b, enum vt_outcome_kind kind);
+/* Returns the outcome that says that the point is its unit's last good one. */
+struct vt_outcome backup_outcome_of(const struct backup_point *point);
 struct backup_consent {
+	bool copied; /* the repository has a copy, so the repair need not keep what it replaces */
 	bool yes;    /* the operator is not asked to confirm */
 	bool shared; /* the archives of other machines may be touched */
 };
@@ -135,6 +147,29 @@ enum exit_code backup_repair_damage(struct backup *b, const struct backup_consen
  * known to, or if a repair must come first. Returns an exit code.
  */
 enum exit_code backup_delete_damaged(struct backup *b);
+
+/* ---- backup_roll.c. The caller must have the turn and the list of points ---- */
+
+/*
+ * Compares the points with the newer of both hosts' rolls (backup/repository/roll.h), sets
+ * b->misses_points, and records that for the alarm.
+ */
+void backup_call_roll(struct backup *b);
+/* Gives both hosts the newer roll. Call it after a change, since this host may then go away. */
+void backup_exchange_rolls(struct backup *b);
+
+/* ---- backup_delete.c ---- */
+
+/*
+ * Runs --delete, after confirmation. `what` is a point's name, a VM's UUID or its beginning, or
+ * "missing". The caller must have the turn and the list of points. Returns an exit code.
+ */
+enum exit_code backup_delete_named(struct backup *b, const char *what, bool yes);
+
+/* ---- backup_init.c ---- */
+
+/* Runs --init, which needs neither a turn nor a cluster. Returns an exit code. */
+enum exit_code backup_set_up(struct backup *b, const struct vt_call *call);
 
 /* ---- backup_list.c ---- */
 

@@ -21,14 +21,14 @@ void backup_record(const struct backup *b, const char *unit, enum vt_outcome_kin
 			  strerror(-rc));
 }
 
-static void record_for_all(const struct backup *b, enum vt_outcome_kind kind,
+void backup_record_for_all(const struct backup *b, enum vt_outcome_kind kind,
 			   const struct vt_outcome *outcome)
 {
 	for (int i = 0; i < b->unit_count; i++)
 		backup_record(b, b->units[i], kind, *outcome);
 }
 
-static struct vt_outcome newest(const struct backup *b, enum vt_outcome_kind kind)
+struct vt_outcome backup_newest_outcome(const struct backup *b, enum vt_outcome_kind kind)
 {
 	struct vt_outcome found, one;
 	vt_outcome_load(VT_FORMER_UNIT, kind, &found);
@@ -46,7 +46,7 @@ static struct vt_outcome newest(const struct backup *b, enum vt_outcome_kind kin
 static void load_reading(struct backup *b)
 {
 	char source[VT_HASH_MAX];
-	struct vt_outcome last = newest(b, VT_READ_BACK);
+	struct vt_outcome last = backup_newest_outcome(b, VT_READ_BACK);
 	vt_digest_text(b->repository.conf.shown, source);
 	if (strcmp(last.source, source) == 0 && last.order > b->reading.order)
 		b->reading = last;
@@ -62,7 +62,8 @@ void backup_print_known_damage(struct backup *b)
 
 bool backup_is_unchecked(const struct backup *b)
 {
-	return newest(b, VT_FAILED_READ_BACK).order > newest(b, VT_READ_BACK).order;
+	return backup_newest_outcome(b, VT_FAILED_READ_BACK).order >
+	       backup_newest_outcome(b, VT_READ_BACK).order;
 }
 
 time_t backup_last_good(const char *unit)
@@ -76,18 +77,27 @@ time_t backup_last_good(const char *unit)
  * While the damaged data is still there, the engines' checks may not say which backups use it. Then
  * a backup counts only if it can be read.
  */
-static time_t find_last_whole(struct backup *b, const struct backup_vm *vm, time_t until)
+static const struct backup_point *find_last_whole(struct backup *b, const struct backup_vm *vm,
+						  time_t until)
 {
 	for (int tries = 0; tries < READINGS_MAX; tries++) {
 		struct backup_point *point = backup_last_whole(&b->repository.points, vm, until);
 		if (!point)
-			return 0;
+			return NULL;
 		if (b->reading.damage != VT_DAMAGE_INSIDE ||
 		    backup_read_point(&b->repository, point, NULL) != -EUCLEAN)
-			return point->moment;
+			return point;
 		point->damaged = true;
 	}
-	return 0;
+	return NULL;
+}
+
+struct vt_outcome backup_outcome_of(const struct backup_point *point)
+{
+	struct vt_outcome outcome = {.time = point->moment};
+	if (point->partial)
+		g_strlcpy(outcome.text, "it lacks a disk or a key", sizeof outcome.text);
+	return outcome;
 }
 
 /* Makes the unit's newest whole backup its last good one, or records that none is left. */
@@ -96,19 +106,19 @@ static void correct_last_good(struct backup *b, const char *unit)
 	const struct backup_vm vm = backup_vm_of(unit);
 	time_t recorded = backup_last_good(unit), now = time(NULL);
 	backup_identify(&b->repository, &vm);
-	time_t whole = find_last_whole(b, &vm, MAX(recorded, now));
-	if (whole == recorded)
+	const struct backup_point *whole = find_last_whole(b, &vm, MAX(recorded, now));
+	if ((whole ? whole->moment : 0) == recorded)
 		return;
 	if (whole)
-		backup_record(b, unit, VT_GOOD_BACKUP, (struct vt_outcome){.time = whole});
+		backup_record(b, unit, VT_GOOD_BACKUP, backup_outcome_of(whole));
 	else
 		backup_record(b, unit, VT_DAMAGED_BACKUP, (struct vt_outcome){.time = recorded});
 }
 
 static void record_reading(struct backup *b)
 {
-	enum vt_damage before = newest(b, VT_READ_BACK).damage;
-	record_for_all(b, VT_READ_BACK, &b->reading);
+	enum vt_damage before = backup_newest_outcome(b, VT_READ_BACK).damage;
+	backup_record_for_all(b, VT_READ_BACK, &b->reading);
 	if (MAX(before, b->reading.damage) <= VT_DAMAGE_HEALED)
 		return;
 	for (int i = 0; i < b->unit_count; i++)
@@ -122,7 +132,7 @@ static bool report(struct backup *b, int rc, const struct vt_fail *fail)
 		struct vt_outcome failure = {.time = time(NULL)};
 		snprintf(failure.text, sizeof failure.text, "%s", fail->text);
 		if (rc != -EINTR)
-			record_for_all(b, VT_FAILED_READ_BACK, &failure);
+			backup_record_for_all(b, VT_FAILED_READ_BACK, &failure);
 		vt_error(EX_FAILED, "the repository was not read back: %s", fail->text);
 		return false;
 	}
@@ -187,6 +197,8 @@ static int list(struct backup *b, struct vt_fail *fail)
 		    "Some backups have a tag from an older borg, which this borg rejects. vmtwin "
 		    "can use them, but 'borg check --repair' would DELETE them. See \"Old "
 		    "tags\" in " BACKUP_GUIDE "\n");
+	if (rc == 0)
+		backup_call_roll(b);
 	if (rc != -EUCLEAN)
 		return rc;
 	return backup_record_damage(b,
@@ -201,8 +213,12 @@ int backup_list_and_check_if_due(struct backup *b, struct vt_fail *fail)
 	if (r->conf.engine == BACKUP_COMMAND)
 		return 0;
 	load_reading(b);
-	if (b->has_read)
-		return backup_list_names(r, fail);
+	if (b->has_read) {
+		if (backup_list_names(r, fail) < 0)
+			return fail->code;
+		backup_call_roll(b);
+		return 0;
+	}
 	int rc = list(b, fail);
 	if (rc < 0)
 		return rc;
@@ -225,8 +241,9 @@ static enum exit_code begin_check(struct backup *b)
 
 static enum exit_code end_check(struct backup *b, enum exit_code code)
 {
+	backup_exchange_rolls(b);
 	backup_end_turn(b);
-	return b->reading.damage <= VT_DAMAGE_HEALED ? code : EX_FAILED;
+	return b->reading.damage <= VT_DAMAGE_HEALED && !b->misses_points ? code : EX_FAILED;
 }
 
 enum exit_code backup_check(struct backup *b, bool deletes)
@@ -242,6 +259,23 @@ enum exit_code backup_check(struct backup *b, bool deletes)
 	else if (!backup_read_back_and_report(b, true))
 		code = EX_FAILED;
 	return end_check(b, code);
+}
+
+enum exit_code backup_list_and_delete(struct backup *b, const char *what, bool yes)
+{
+	struct vt_fail fail = {0};
+	enum exit_code code = begin_check(b);
+	if (code != EX_DONE)
+		return code;
+	if (list(b, &fail) < 0)
+		code = vt_error(EX_FAILED, "%s", fail.text);
+	else
+		code = backup_delete_named(b, what, yes);
+	if (code == EX_DONE && list(b, &fail) == 0 && backup_reassess(b))
+		for (int i = 0; i < b->unit_count; i++)
+			correct_last_good(b, b->units[i]);
+	end_check(b, code);
+	return code;
 }
 
 static enum exit_code list_and_repair(struct backup *b, const struct backup_consent *consent)

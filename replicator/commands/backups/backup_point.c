@@ -7,15 +7,18 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
+#include <unistd.h>
 
 #include "base/os/read_file.h"
 #include "base/os/replace.h"
 #include "base/unit_paths.h"
 #include "vm/files/file.h"
+#include "vm/running/secrets.h"
 #include "vm/disks/lacks.h"
 #include "commands/backups/backup.h"
 #include "vm/inventory/next_start.h"
 #include "vm/job/record.h"
+#include "cluster/errand/secret.h"
 
 /* All units use this one directory, because they are saved one after the other. */
 #define STAGE VT_RUN_DIR "/backup"
@@ -28,6 +31,7 @@ static int open_view(struct backup *b, const struct vt_unitconf *unit, struct vt
 					     .bytes_per_s = (uint64_t)b->repository.conf.rate_mib
 							    << 20};
 	mkdir(STAGE, 0700);
+	unlink(STAGE "/" BACKUP_SECRETS); /* of a backup that was killed */
 	int rc = vt_read_file(VT_UNIT_FILE(VT_UNIT_DIR, unit->name), text, sizeof text, NULL);
 	if (rc == 0) {
 		vt_unitconf_make_plain(text, text);
@@ -66,6 +70,66 @@ static int check_layers(struct def_vm *def, const struct vt_unitconf *unit,
 	return 0;
 }
 
+static void note_lack(struct backup *b, const char *text)
+{
+	job_print(&b->job, "the backup is partial: %s", text);
+	b->save.point.partial = true;
+	g_strlcpy(b->lack, text, sizeof b->lack);
+}
+
+static void note_outside_disks(struct backup *b, const struct def_vm *def,
+			       const struct vt_unitconf *unit)
+{
+	const struct vt_disks where = {.directory = unit->directory, .at = STAGE "/" BACKUP_FILES};
+	struct vt_walk walk = vt_layers_of(def, where);
+	for (const struct vt_layer *l; (l = vt_layers_next(&walk));)
+		if (vt_layer_is_top(l) && l->disk->written && !l->disk->transient &&
+		    l->place != VT_IN_UNIT &&
+		    !backup_conf_skips_disk(&b->repository.conf, unit->name, l->target))
+			note_lack(b,
+				  VT_WORD("disk %s is not in the unit. If it is saved otherwise, "
+					  "add the line skip_disks = %s/%s to " VT_BACKUP_CONF,
+					  l->target, unit->name, l->target));
+}
+
+/* The two hosts' keys may differ, and that of the VM's host has opened the disk. */
+static char *secrets_of_primary(const struct backup *b)
+{
+	struct job where = {.unit = b->unit};
+	g_autofree char *encrypted = NULL;
+	job_find_primary(&where);
+	if (!where.primary[0] || errand_ask(ERRAND(where.primary, "show-secrets", b->unit),
+					    &encrypted, &(struct vt_fail){0}) != 0)
+		return NULL;
+	return errand_decrypt(VT_AUTHKEY, encrypted);
+}
+
+/* Beside its disk a key would be no secret, so only an encrypted repository gets it. */
+static int stage_secrets(struct backup *b, const struct def_vm *def, struct vt_fail *fail)
+{
+	const struct def_secret *lacking = NULL;
+	if (!def->secrets)
+		return 0;
+	if (!b->repository.points.encrypted) {
+		note_lack(b, VT_WORD("the secret of %s is saved only to an encrypted repository of "
+				     "borg or restic; keep it elsewhere, as " BACKUP_GUIDE " says",
+				     def->secrets->of));
+		return 0;
+	}
+	g_autofree char *text = secrets_of_primary(b);
+	if (!text)
+		text = vm_secrets_export(def, &lacking);
+	if (lacking)
+		note_lack(b, VT_WORD("%s cannot read libvirt's secret %.100s of %s; see `virsh "
+				     "secret-list` there",
+				     b->job.self, lacking->name, lacking->of));
+	int rc = vt_put_file(STAGE, BACKUP_SECRETS, text, 0600);
+	if (rc < 0)
+		return vt_fail(fail, rc, "cannot write to " STAGE ": %s", strerror(-rc));
+	b->save.has_secrets = true;
+	return 0;
+}
+
 /* A backup that lacks one of the VM's files would displace older backups that have it (S14). */
 static int check_vm(struct backup *b, const struct vt_unitconf *unit, struct vt_fail *fail)
 {
@@ -88,10 +152,10 @@ static int check_vm(struct backup *b, const struct vt_unitconf *unit, struct vt_
 			     unit->directory, unit->domain);
 	snprintf(b->save.point.uuid, sizeof b->save.point.uuid, "%.*s",
 		 (int)strspn(def.uuid, "0123456789abcdef-"), def.uuid);
-	for (const struct def_secret *s = def.secrets; s && rc == 0; s = s->next)
-		job_print(&b->job, "%s",
-			  backup_secret_warning(def.name, s->name, s->by_usage ? "" : s->name,
-						(char[BACKUP_TEXT]){""}));
+	if (rc == 0) {
+		note_outside_disks(b, &def, unit);
+		rc = stage_secrets(b, &def, fail);
+	}
 	return rc;
 }
 
@@ -150,11 +214,13 @@ int backup_make_point(struct backup *b, const struct vt_unitconf *unit, struct v
 	b->bar = (struct job_bar){.tenth = 0};
 	b->began_ns = vt_boottime_ns();
 	b->viewing = true;
+	b->lack[0] = '\0';
 	rc = check_restored(b->view.directory, fail);
 	if (rc == 0)
 		rc = check_vm(b, unit, fail);
 	if (rc == 0)
 		rc = backup_save(&b->save, STAGE, fail);
+	unlink(STAGE "/" BACKUP_SECRETS);
 	if (b->viewing && close_view(b, &ended) < 0 && rc != -EINTR)
 		return vt_fail(fail, -ESTALE, "%s", ended.text);
 	return rc;

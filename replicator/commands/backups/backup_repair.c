@@ -101,6 +101,11 @@ enum exit_code backup_rescue(struct backup *b, bool listed, const struct backup_
 	return EX_DONE;
 }
 
+static bool keeps_nothing(const struct backup_repository *r, const struct backup_repair *plan)
+{
+	return !plan->kept_at[0] && (plan->bad_files > 0 || r->conf.engine == BACKUP_BORG);
+}
+
 static void print_plan(const struct backup_repository *r, const struct backup_repair *plan)
 {
 	printf("\nThe repair would change %s:\n", r->conf.shown);
@@ -124,10 +129,8 @@ static void print_plan(const struct backup_repository *r, const struct backup_re
 		       plan->foreign_archives);
 	if (plan->bad_files > 0 && plan->kept_at[0])
 		printf("- The files that are replaced are kept in %s.\n", plan->kept_at);
-	else if (!plan->kept_at[0] && (plan->bad_files > 0 || r->conf.engine == BACKUP_BORG))
-		printf(
-		    "- The files that are replaced CANNOT be kept from here. Copy the repository "
-		    "on its machine first.\n");
+	else if (keeps_nothing(r, plan))
+		printf("- The files that are replaced CANNOT be kept from here.\n");
 	printf("No backup is deleted. The next backups store again what the VMs still have.\n\n");
 }
 
@@ -147,6 +150,10 @@ static enum exit_code repair(struct backup *b, const struct backup_consent *cons
 	if (backup_plan_repair(r, &b->reading, &plan, &fail) < 0)
 		return engine_failed(&fail);
 	print_plan(r, &plan);
+	if (keeps_nothing(r, &plan) && !consent->copied)
+		return vt_error(EX_FAILED,
+				NOT_REPAIRED "that could not be undone. Copy the repository on its "
+					     "machine, and then add --copied to this command");
 	if (confirm(r, consent) != EX_DONE)
 		return EX_FAILED;
 	if (backup_repair(r, &plan, &fail) < 0)
@@ -189,17 +196,17 @@ enum exit_code backup_repair_damage(struct backup *b, const struct backup_consen
 static int delete_point(struct backup_repository *r, const struct backup_point *p,
 			struct vt_fail *fail)
 {
-	const char *engine = backup_engine_names[r->conf.engine];
+	const char *by_name = VT_SHELL("vmtwin", "backup", "--delete", p->name);
 	if (!p->own) {
-		printf("%s stays, because another pair has made it; delete it with %s itself\n",
-		       p->name, engine);
+		printf("%s stays, because another pair has made it; to delete it: %s\n", p->name,
+		       by_name);
 		return 0;
 	}
 	backup_identify(r, &(struct backup_vm){.unit = p->unit});
 	if (backup_has_no_good_successor(&r->points, p)) {
 		printf("%s stays, because its VM has no later backup that is whole; run `vmtwin "
-		       "backup` first. If that VM is gone, delete the backup with %s itself\n",
-		       p->name, engine);
+		       "backup` first. If that VM is gone, run `%s`\n",
+		       p->name, by_name);
 		return 0;
 	}
 	int rc = backup_read_point(r, p, fail);

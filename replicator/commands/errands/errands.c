@@ -33,6 +33,7 @@
 #include "vm/unit/dirs.h"
 #include "base/job/report.h"
 #include "commands/errands/jobs.h"
+#include "commands/errands/site.h"
 #include "vm/unit/history.h"
 #include "vm/unit/tree.h"
 
@@ -419,6 +420,31 @@ static enum exit_code show_last_job(struct task *t)
 	return for_job(t, errand_show_last_job);
 }
 
+static enum exit_code exchange_settings(struct task *t)
+{
+	return errand_exchange_settings(t->request->text, t->out);
+}
+
+static enum exit_code define_secrets(struct task *t)
+{
+	return errand_define_secrets(t->request->text, t->out);
+}
+
+static enum exit_code show_secrets(struct task *t)
+{
+	return errand_show_secrets(&t->conf, t->out);
+}
+
+static enum exit_code exchange_rolls(struct task *t)
+{
+	return errand_exchange_rolls(t->request->text, t->out);
+}
+
+static enum exit_code renew_genid(struct task *t)
+{
+	return errand_renew_genid(&t->conf, t->out);
+}
+
 enum subject {
 	UNIT,
 	NEW_UNIT, /* the request has its file */
@@ -447,6 +473,7 @@ static const struct errand_row {
     {"try-create", try_create, NEW_UNIT, false},
     {"create", create, NEW_UNIT, true},
     {"set", set, UNIT, true},
+    {"renew-genid", renew_genid, UNIT, true},
     {"copy", show_copy, UNIT, false},
     {"history", show_history, HOST, false},
     {"users", check_users, UNIT, false},
@@ -458,6 +485,10 @@ static const struct errand_row {
     {"try-release", try_release, UNIT, false},
     {"release", release, UNIT, true},
     {"destroy", destroy, UNIT, true},
+    {"settings", exchange_settings, HOST, false},
+    {"secrets", define_secrets, HOST, true},
+    {"show-secrets", show_secrets, UNIT, false},
+    {"roll", exchange_rolls, HOST, false},
     {"room", show_room, HOST, false},
     {"installing", show_installing, HOST, false},
     {"can-move", affirm, HOST, false},
@@ -488,15 +519,17 @@ static bool is_of_pair(struct errands_host *self, uint32_t sender, const struct 
 }
 
 /*
- * Returns true if the sender shares a unit with this host. A host without units belongs to no pair
- * yet; if `first` is set, it accepts any sender, so that its first unit can be made.
+ * Returns true if the sender shares a unit with this host. A host without units accepts the
+ * other node of a cluster of two; or any sender if `first` is set, so that its first unit can be
+ * made.
  */
 static bool is_of_any_pair(struct task *t, uint32_t sender, bool first)
 {
 	struct vt_unitconf conf;
 	char **names = NULL;
 	int count = vt_unit_files(t->self->unit_dir, &names);
-	bool found = (count == 0 && first) || sender == t->self->node;
+	bool found =
+	    (count == 0 && (first || t->self->nodes.count == 2)) || sender == t->self->node;
 	for (int i = 0; i < count && !found; i++)
 		found = vt_unitconf_load(&conf, t->self->unit_dir, names[i], NULL) == 0 &&
 			is_of_pair(t->self, sender, &conf);

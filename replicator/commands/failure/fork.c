@@ -218,6 +218,15 @@ static enum exit_code ask(struct fork_job *j)
 	return ask_confirmation(j->conf.name, false);
 }
 
+/* Other machines have seen the discarded branch's guest, so this one's time has turned back. */
+static void renew_genid(struct job *job)
+{
+	char said[512];
+	if (job_other_node(job) &&
+	    errand_ask_into(ERRAND(job->other, "renew-genid", job->unit), said, sizeof said) >= 0)
+		fputs(said, stdout);
+}
+
 /* The mirror may have changed while a person was asked, so all is checked again. */
 static enum exit_code take_steps(struct job *job, struct fork_job *j, bool yes)
 {
@@ -246,6 +255,8 @@ static enum exit_code take_steps(struct job *job, struct fork_job *j, bool yes)
 	if (rc < 0)
 		return vt_error(EX_FAILED, "%s: %s", j->conf.name, fail.text);
 	print_result(j);
+	if (j->started)
+		renew_genid(job);
 	return j->failed ? EX_FAILED : EX_DONE;
 }
 

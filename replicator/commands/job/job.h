@@ -275,6 +275,8 @@ void job_bar_end(struct job_bar *bar);
  * an exit code.
  */
 enum exit_code job_start_or_stop_vm(struct job *job, enum job_goal goal);
+/* Returns true if the VM runs although the cluster keeps it off, as after `virsh start`. */
+bool job_vm_is_stray(struct job *job);
 /* Starts the VM that this job has stopped, unless `vmtwin stop` was typed meanwhile. */
 enum exit_code job_start_unless_stopped(struct job *job);
 /* Returns true unless it is certain that the guest has written nothing since the job's record. */

@@ -37,6 +37,10 @@ static enum exit_code start_on(struct job *job, const char *host, const char *co
 enum exit_code job_relay_begin(struct job *job, struct job_relay *r, const char *host,
 			       const char *const words[])
 {
+	if (!job->crm && !job_refresh(job)) {
+		job_fail(job, "%s", job->no_crm.text);
+		return EX_FAILED;
+	}
 	if (job_need_online(job, host) != EX_DONE || start_on(job, host, words) != EX_DONE)
 		return EX_FAILED;
 	*r = (struct job_relay){.host = host, .id = strtoull(job->output, NULL, 10)};

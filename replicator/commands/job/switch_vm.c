@@ -16,10 +16,10 @@
 
 #define LOCK_MS 30000
 
-static bool is_stray(struct job *job)
+bool job_vm_is_stray(struct job *job)
 {
 	struct vt_fail ignored = {0};
-	if (job_survey(job, job->unit, &ignored) != 0)
+	if (job->vm.node[0] || job_survey(job, job->unit, &ignored) != 0)
 		return false;
 	const struct status_unit *unit = status_find(&job->site->list, job->unit);
 	return unit && unit->vm.stray;
@@ -33,7 +33,7 @@ enum exit_code job_start_or_stop_vm(struct job *job, enum job_goal goal)
 {
 	const struct pacemaker_resource *vm = &job->vm;
 	struct vt_fail fail = {0};
-	bool stray = !vm->node[0] && is_stray(job);
+	bool stray = job_vm_is_stray(job);
 	/* An operator who starts a VM wants it tried again, even where it has failed before. */
 	bool cleans = goal == JOB_RUNS && !vm->node[0] && !(stray && vm->disabled);
 	int rc = 0;

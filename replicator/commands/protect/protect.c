@@ -12,9 +12,11 @@
 #include <unistd.h>
 
 #include "base/conf/unit_names.h"
+#include "base/conf/unitfile.h"
 #include "base/os/dir.h"
 #include "base/os/domain_files.h"
 #include "base/os/read_file.h"
+#include "base/os/replace.h"
 #include "base/text/shell.h"
 #include "base/unit_paths.h"
 #include "cluster/errand/lack.h"
@@ -245,9 +247,39 @@ bool protect_is_elsewhere(struct job *job, const char *vm)
 	return job_find_domain(job, JOB_ANY_NAME, vm) == 0;
 }
 
+static bool would_take_settings(struct protect *p)
+{
+	struct draft draft = {.dir = "", .quiet = true};
+	const char *path = VT_UNIT_FILE(VT_UNIT_DIR, p->unit);
+	bool takes =
+	    vt_read_file(path, p->file, sizeof p->file, NULL) == 0 &&
+	    vt_unitfile_edit(p->file, p->unit, path, p->settings, &(struct vt_fail){0}) == 0 &&
+	    draft_begin(&p->job, &draft, p->unit) == EX_DONE &&
+	    vt_put_file(draft.dir, VT_WORD("%s.conf", p->unit), p->file, 0600) == 0 &&
+	    job_apply(&p->job, &draft, ARGV(p->unit)) == EX_DONE;
+	draft_end(&draft);
+	return takes;
+}
+
+/* They are written before the unit starts, so all of them take effect without a restart. */
+static enum exit_code write_settings(struct protect *p)
+{
+	if (p->settings && !would_take_settings(p)) {
+		job_print(&p->job, "gets the default settings, because this pair refuses its own");
+		p->settings = NULL;
+	}
+	for (const char *const *host = ARGV(p->peer, p->job.self); p->settings && *host; host++)
+		if (job_errand(&p->job, ERRAND(*host, "set", p->unit, NULL, p->settings)) !=
+		    EX_DONE)
+			return EX_FAILED;
+	return EX_DONE;
+}
+
 static enum exit_code apply(struct protect *p)
 {
 	job_begin_change(&p->job);
+	if (write_settings(p) != EX_DONE)
+		return EX_FAILED;
 	enum exit_code code = job_add(&p->job, p->unit, p->stays_off);
 	p->left_off &= code != EX_DONE;
 	return code;
@@ -273,11 +305,12 @@ static bool store_has(const struct vt_unitconf *conf, const char *name, int kind
 /* The kept copies are mentioned because they may be large, and are in a hidden directory. */
 static void print_kept_copies(struct protect *p)
 {
-	if (store_has(&p->outline.conf, ADOPT_AHEAD, DIR_FILLED))
-		job_print(&p->job,
-			  "the copies of its bases stay in %s/" ADOPT_AHEAD
-			  " for the next run; delete that directory if there will be none",
-			  p->outline.conf.store);
+	if (!store_has(&p->outline.conf, ADOPT_AHEAD, DIR_FILLED))
+		return;
+	job_print(&p->job,
+		  "the copies of its bases stay in %s/" ADOPT_AHEAD
+		  " for the next run; if there will be none, see `vmtwin leftovers`",
+		  p->outline.conf.store);
 }
 
 /* A restore has a record of its own. */

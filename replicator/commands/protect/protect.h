@@ -27,6 +27,7 @@ struct protect {
 	bool had_it;	/* the cluster had the VM before */
 	bool left_off;	/* this job has shut the VM down, and the cluster does not have it yet */
 	const char *unit, *peer, *directory, *port; /* the options; NULL for the default */
+	const char *settings; /* lines of KEY=VALUE for the new unit, or NULL; NULL if refused */
 	char hosts[2 * VT_HOST_NAME_MAX + 2];
 	struct vt_unitconf conf;
 	struct adopt_outline outline;

@@ -3,9 +3,14 @@
  * vmtwin start, stop and restart: they do what `pcs resource enable` and `disable` do, and wait for
  * the result.
  */
+#include <unistd.h>
+
+#include "base/report/unit_log.h"
+#include "base/unit_paths.h"
 #include "commands/job/configure.h"
 #include "commands/job/gate.h"
 #include "commands/job/phase.h"
+#include "vm/files/tpm.h"
 
 #define STAY_OFF_MS 2000
 
@@ -60,6 +65,36 @@ enum exit_code start_command(const struct vt_call *call)
 	return run(call, VT_JOB_START, start);
 }
 
+/* A record says that the VM was to be off for a job, and only a person overrules that. */
+static enum exit_code take_over(void *ctx)
+{
+	struct job *job = ctx;
+	if (job->verdict != VT_GATE_FREE || !job->vm.disabled || !job_vm_is_stray(job))
+		return job_fail(job, "it is not taken over now");
+	vt_unit_log_add(VT_UNIT_LOG(job->unit),
+			"the VM was started past the cluster, which takes it over while it runs");
+	return job_start_or_stop_vm(job, JOB_RUNS);
+}
+
+/* Only the cluster's start gives the guest its mirrored TPM, so this one has another. */
+static bool has_tpm(const char *unit)
+{
+	struct vt_unitconf conf;
+	return vt_unitconf_load(&conf, VT_UNIT_DIR, unit, NULL) < 0 ||
+	       access(VT_WORD("%s/" VT_TPM_DIR, conf.directory), F_OK) == 0;
+}
+
+enum exit_code take_over_command(const struct vt_call *call)
+{
+	/* A guest that is being shut down looks the same to vmtwin-ready, and is no event. */
+	struct job job = {.cmd = call->cmd, .subject = call->unit, .unit = call->unit};
+	bool is_stray = job_begin(&job) == EX_DONE && !has_tpm(call->unit) && job_vm_is_stray(&job);
+	job_end(&job, EX_DONE);
+	if (!is_stray)
+		return EX_DONE;
+	return run(call, VT_JOB_START, take_over);
+}
+
 enum exit_code stop_command(const struct vt_call *call)
 {
 	return run(call, VT_JOB_STOP, stop);
@@ -79,6 +114,7 @@ const char start_help[] =
     "Has the cluster start the VM, and waits until it runs. Earlier failures are\n"
     "forgotten. If it does not start, the command says why. A VM that was started past the\n"
     "cluster, as by virsh start, is taken over and keeps running.\n" EXIT_CODES;
+const char take_over_help[] = "vmtwin-ready runs this: take-over UNIT\n";
 const char stop_help[] =
     "Usage: vmtwin stop UNIT [--force]\n\n"
     "Has the cluster shut the VM down, and waits until it is off. It stays off until you\n"

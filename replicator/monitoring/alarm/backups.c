@@ -89,6 +89,12 @@ enum alarm_answer alarm_repository_problem(struct alarm_case *c)
 	}
 	c->delay = ALARM_QUICK;
 	snprintf(c->event.host, sizeof c->event.host, "%s", problem->host);
+	if (problem == &all.last[VT_ROLL_CALL]) {
+		VT_SHELL_TO(c->event.command, sizeof c->event.command, "vmtwin", "backup",
+			    "--check");
+		alarm_append_text(&c->event, "%s.", problem->text);
+		return ALARM_YES;
+	}
 	static const char *const way_out[] = {[VT_DAMAGE_NONE] = "--check",
 					      [VT_DAMAGE_HEALED] = "--check",
 					      [VT_DAMAGE_LACKING] = NULL,

@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <time.h>
 
+#include "base/report/settings.h"
 #include "monitoring/alarm/internal.h"
 #include "base/text/shell.h"
 #include "base/text/text.h"
@@ -446,6 +447,25 @@ static enum alarm_answer fence_device(struct alarm_case *c)
 	return spare_has_failed(c, STATUS_FENCE_DEVICE, "All fence devices work again.");
 }
 
+static enum alarm_answer settings_differ(struct alarm_case *c)
+{
+	const struct alarm_site *site = c->site;
+	if (!site->report[1])
+		return ALARM_UNKNOWN;
+	for (enum settings_file f = 0; f < SETTINGS_FILES; f++) {
+		if (!((site->report[0]->conflicts | site->report[1]->conflicts) & 1u << f))
+			continue;
+		blame(c, site->host[0], "vmtwin settings", ALARM_QUICK);
+		alarm_append_text(&c->event,
+				  "The hosts have had different versions of %s since %s, and each "
+				  "uses its own.",
+				  settings_paths[f], c->since);
+		return ALARM_YES;
+	}
+	alarm_append_text(&c->event, "Both hosts have the same settings again.");
+	return ALARM_NO;
+}
+
 static enum alarm_answer is_away(struct alarm_case *c, const char *who, const char *command,
 				 enum alarm_delay delay, const char *so)
 {
@@ -503,6 +523,7 @@ enum alarm_answer alarm_evaluate_cause(enum alarm_cause cause, struct alarm_case
 	    [ALARM_UPDATE] = update,
 	    [ALARM_NETWORK] = network,
 	    [ALARM_FENCE_DEVICE] = fence_device,
+	    [ALARM_SETTINGS] = settings_differ,
 	    [ALARM_SPACE] = alarm_space_runs_out,
 	    [ALARM_DISK] = alarm_disk_is_failing,
 	    [ALARM_AWAY] = away,

@@ -27,6 +27,7 @@ const struct alarm_cause_names alarm_cause[ALARM_CAUSES] = {
     [ALARM_UPDATE] = {"update", "update is stuck"},
     [ALARM_NETWORK] = {"network", "a network has failed"},
     [ALARM_FENCE_DEVICE] = {"fence-device", "a fence device has failed"},
+    [ALARM_SETTINGS] = {"settings", "settings differ"},
     [ALARM_SPACE] = {"space", "space runs out"},
     [ALARM_DISK] = {"disk", "sick disk"},
     [ALARM_AWAY] = {"away", "service away"},
@@ -164,12 +165,12 @@ void alarm_trim(struct alarm_history *h)
 bool alarm_is_of_site(enum alarm_cause cause)
 {
 	return cause == ALARM_FENCING || cause == ALARM_REPOSITORY || cause == ALARM_UPDATE ||
-	       cause == ALARM_NETWORK || cause == ALARM_FENCE_DEVICE;
+	       cause == ALARM_NETWORK || cause == ALARM_FENCE_DEVICE || cause == ALARM_SETTINGS;
 }
 
 bool alarm_is_new(enum alarm_cause cause)
 {
-	return cause == ALARM_DIRTY || cause == ALARM_JOB;
+	return cause == ALARM_DIRTY || cause == ALARM_JOB || cause == ALARM_SETTINGS;
 }
 
 uint64_t alarm_digest(const struct alarm_history *h, bool without_new)

@@ -114,6 +114,7 @@ void alarm_host_report_put(const struct alarm_host_report *report, struct json_o
 	vt_json_bool(to, "pacemaker", report->pacemaker);
 	vt_json_bool(to, "busy", report->busy);
 	vt_json_bool(to, "misconfigured", report->misconfigured);
+	vt_json_number(to, "conflicts", report->conflicts);
 	vt_json_text(to, "drives", report->drives);
 	put_mounts(report, vt_json_object(to, "mounts"));
 	vt_json_id(to, "digest", report->digest);
@@ -187,6 +188,7 @@ void alarm_host_report_take(struct alarm_host_report *report, const struct json_
 	for (unsigned i = 0; i < report->vms; i++)
 		vt_text_line(report->vm[i], sizeof report->vm[i],
 			     vt_json_as_text(vt_json_at(vms, i)));
+	report->conflicts = (unsigned)vt_json_get_number(from, "conflicts");
 	report->edition = (unsigned)vt_json_get_number(from, "edition");
 	report->backups = count_of(backups, VT_UNITS_MAX);
 	for (unsigned i = 0; i < report->backups; i++)

@@ -47,6 +47,7 @@ struct alarm_host_report {
 	bool vmtwind, pacemaker; /* whether each of them answers */
 	bool busy; /* It is sending a message, or knows that more belongs in the next one. */
 	bool misconfigured;
+	unsigned conflicts;		/* settings_conflicts() */
 	char drives[ALARM_DRIVES_TEXT]; /* what mdraid and SMART find wrong */
 	unsigned edition;		/* of the other host: ALARM_EDITION of its release */
 	uint64_t digest;		/* of its history */

@@ -346,6 +346,7 @@ static void judge_units(struct round *r)
 	judge_cause(r, ALARM_UPDATE, &r->j->host[0], NULL);
 	judge_cause(r, ALARM_NETWORK, &r->j->host[0], NULL);
 	judge_cause(r, ALARM_FENCE_DEVICE, &r->j->host[0], NULL);
+	judge_cause(r, ALARM_SETTINGS, &r->j->host[0], NULL);
 }
 
 /*

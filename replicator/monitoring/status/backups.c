@@ -80,6 +80,8 @@ const struct vt_outcome *status_repository_problem(const struct status_backups *
 				*failed = status_outcome(b, VT_FAILED_READ_BACK);
 	if (read->damage)
 		return read;
+	if (b->last[VT_ROLL_CALL].text[0])
+		return &b->last[VT_ROLL_CALL];
 	return failed && failed->time - MAX(read->time, b->since) > UNREAD_MAX_S ? failed : NULL;
 }
 
@@ -167,6 +169,8 @@ static void print_backup(FILE *out, const struct status_backups *b, int64_t now)
 	if (good_time) {
 		fputs("last good one ", out);
 		print_time(out, good_time, now);
+		if (b->last[VT_GOOD_BACKUP].text[0])
+			fprintf(out, ", but PARTIAL: %s", b->last[VT_GOOD_BACKUP].text);
 	} else {
 		fputs(damaged ? "DAMAGED, no good one is left" : "no good one yet", out);
 	}
@@ -177,6 +181,8 @@ void status_repository_print(FILE *out, const struct status_backups *b, int64_t 
 {
 	const struct vt_outcome *read = &b->last[VT_READ_BACK],
 				*failed = status_outcome(b, VT_FAILED_READ_BACK);
+	if (b->last[VT_ROLL_CALL].text[0])
+		fprintf(out, "backup repository: %s\n", b->last[VT_ROLL_CALL].text);
 	if (!read->time && !failed)
 		return;
 	const char *extent = "not read back yet";

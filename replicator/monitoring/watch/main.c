@@ -44,6 +44,7 @@ static void tick(struct watch *w)
 	watch_peer_follow(w);
 	watch_follow_backups(w);
 	watch_follow_drives(w);
+	watch_follow_settings(w);
 	w->site.judges = w->peer.speaks &&
 			 alarm_should_judge(w->site.report[0], w->site.report[1]) &&
 			 !vt_site_goes_down();

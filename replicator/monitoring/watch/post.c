@@ -9,6 +9,7 @@
 
 #include "base/text/json_read.h"
 #include "base/paths.h"
+#include "base/report/settings.h"
 
 #define HEARTBEATS 5 /* heartbeats within patience_s */
 
@@ -42,14 +43,17 @@ void watch_post_configure(struct watch *w)
 		return;
 	p->conf_signature = signature;
 	own->misconfigured = vt_alertconf_load(&p->conf, VT_ALERT_CONF, &fail) < 0;
+	bool falls_back = own->misconfigured && own->targets == 0 &&
+			  vt_alertconf_load(&p->conf, SETTINGS_DIR "/" SETTINGS_SOUND_ALERTS,
+					    &(struct vt_fail){0}) == 0;
 	w->site.patience_s = p->conf.patience_s;
 	w->changed = true;
-	if (own->misconfigured) {
+	if (own->misconfigured)
 		vt_log(VT_ERR, NULL, "%s; until that is corrected, %s", fail.text,
 		       p->conf.targets ? "the previous settings count"
 				       : "this host sends no alerts");
+	if (own->misconfigured && !falls_back)
 		return;
-	}
 	own->targets = p->conf.targets;
 	for (unsigned i = 0; i < own->targets; i++) {
 		own->target[i] = (struct alarm_turn){.target = p->conf.target[i].id};

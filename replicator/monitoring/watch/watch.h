@@ -10,6 +10,7 @@
  * - post.c: deliveries and the heartbeat
  * - publish.c: state.json and events.json
  * - backups.c: backups and drills
+ * - settings.c: the files that both hosts share
  * - drives.c: the faults that mdraid and SMART report
  * - mounts.c: the space in /, /var and /boot
  */
@@ -90,6 +91,12 @@ struct watch_drives {
 	int64_t asked_s; /* when the last one has ended; 0: none has */
 };
 
+struct watch_settings {
+	uint64_t files, record; /* their signatures */
+	pid_t child;		/* shares them; not above 0: none does */
+	int64_t due_s;		/* 0: nothing has changed since they were shared */
+};
+
 /* The whole state of vmtwin-watch. This struct is large. */
 struct watch {
 	struct alarm_site site;
@@ -102,6 +109,7 @@ struct watch {
 	struct watch_peer peer;
 	struct watch_backups backups;
 	struct watch_drives drives;
+	struct watch_settings settings;
 	struct watch_post post;
 	struct watch_publisher publisher;
 };
@@ -136,6 +144,9 @@ bool watch_peer_lacks_new_causes(const struct watch *w);
  * host's newer outcomes (backups.c).
  */
 void watch_follow_backups(struct watch *w);
+
+/* Has the settings shared when that is due, and adds their conflicts to the report (settings.c). */
+void watch_follow_settings(struct watch *w);
 
 /* Adds the faults that mdraid and SMART report to this host's report (drives.c). */
 void watch_follow_drives(struct watch *w);

@@ -8,6 +8,8 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "base/conf/key.h"
+#include "base/os/read_file.h"
 #include "base/paths.h"
 #include "base/report/task.h"
 #include "base/unit_paths.h"
@@ -167,6 +169,34 @@ static enum exit_code define(struct making *m)
 	return define_as(m, path, def.uuid);
 }
 
+/* The others name hosts, paths, ports, addresses or other VMs, or depend on the site's timing. */
+static int add_if_portable(void *changes, unsigned line, const char *name, const char *value,
+			   struct vt_fail *fail)
+{
+	const struct vt_key *key = vt_unit_key(name);
+	(void)line, (void)fail;
+	if (key && !key->of_site && !key->fast && !key->names && !key->of_network &&
+	    key->effect != VT_KEY_FIXED)
+		g_string_append_printf(changes, "%s=%s\n", name, value);
+	return 0;
+}
+
+/* Returns those settings of the backup's unit file that fit any pair, or NULL if it has none. */
+static char *portable_settings(const struct making *m)
+{
+	char text[VT_CONF_FILE_MAX];
+	const char *files = m->conf.directory;
+	g_autofree char *data = g_strconcat(m->conf.store, "/data", NULL);
+	if (protect_is_unit(m->name))
+		files = data;
+	const char *path = VT_WORD("%s/" RESTORE_OLD_SETTINGS, files);
+	if (vt_read_file(path, text, sizeof text, NULL) < 0)
+		return NULL;
+	GString *changes = g_string_new("");
+	vt_unitconf_pairs(text, path, add_if_portable, changes, NULL);
+	return g_string_free(changes, changes->len == 0);
+}
+
 static enum exit_code protect(struct making *m, struct protect *p)
 {
 	const struct restore *r = m->r;
@@ -174,6 +204,8 @@ static enum exit_code protect(struct making *m, struct protect *p)
 	p->job.subject = r->backup->domain;
 	p->directory = m->conf.directory;
 	p->stays_off = r->as;
+	g_autofree char *portable = portable_settings(m);
+	p->settings = portable;
 	enum exit_code code = protect_one(p);
 	p->job.subject = m->name;
 	if (code != EX_DONE)
@@ -181,10 +213,12 @@ static enum exit_code protect(struct making *m, struct protect *p)
 	job_record_discard(m->conf.directory); /* of release 0.5.0 */
 	vt_task_note_restored(m->name, r->backup->source);
 	job_print(m->job, "is restored from %s", r->backup->source);
-	if (access(settings, F_OK) == 0)
+	if (p->settings)
 		job_print(m->job,
-			  "has the default settings; the old ones, for `vmtwin set`, are in %s",
+			  "has its old settings, apart from those that name a host, a network or "
+			  "another VM; all of them are in %s",
 			  settings);
+	p->settings = NULL;
 	if (r->as)
 		job_print(m->job,
 			  "is off, because its guest has the IP addresses of %s. To start it: %s",

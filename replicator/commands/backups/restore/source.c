@@ -8,11 +8,14 @@
 
 #include "base/data/rate.h"
 #include "base/os/dir.h"
+#include "base/os/read_file.h"
 #include "base/os/space.h"
 #include "base/paths.h"
 #include "base/report/task.h"
 #include "commands/job/room.h"
 #include "commands/backups/restore/restore.h"
+#include "cluster/errand/secret.h"
+#include "vm/running/secrets.h"
 #include "vm/definition/tuning.h"
 #include "vm/running/connect.h"
 #include "commands/job/phase.h"
@@ -151,6 +154,28 @@ static enum exit_code get(struct restore *r, const char *into)
 	return EX_DONE;
 }
 
+static void define_secrets_on(struct job *job, const char *host, const char *encrypted)
+{
+	char said[512];
+	if (errand_ask_into(ERRAND(host, "secrets", "", .text = encrypted), said, sizeof said) != 0)
+		job_print(job, "libvirt on %s lacks a key of the backup: %s", host,
+			  g_strchomp(said));
+}
+
+/* The checks that follow say what a host lacks, so a failure does not end the restore. */
+static void define_secrets(struct job *job, const char *fetched)
+{
+	g_autofree char *text = g_malloc(VM_SECRETS_MAX);
+	const char *path = VT_WORD("%s/" BACKUP_SECRETS, fetched);
+	if (vt_read_file(path, text, VM_SECRETS_MAX, NULL) < 0)
+		return;
+	unlink(path);
+	g_autofree char *encrypted = errand_encrypt(VT_AUTHKEY, text);
+	define_secrets_on(job, job->self, encrypted);
+	if (job_is_online(job, job_other_node(job)))
+		define_secrets_on(job, job->other, encrypted);
+}
+
 static unsigned own_qemu_major(void)
 {
 	virConnectPtr conn = vm_libvirt_open(VT_LIBVIRT_URI);
@@ -193,6 +218,7 @@ static enum exit_code fetch_into(struct restore *r, struct restore_files *files,
 		return job_fail(r->job, "cannot make a directory in %s: %s", work, strerror(-rc));
 	if (get(r, part) != EX_DONE)
 		return EX_FAILED;
+	define_secrets(r->job, part);
 	if (files->new_vm && dir_kind(at) == DIR_FILLED)
 		rename(VT_WORD("%s/" BACKUP_UNIT_FILE, part),
 		       VT_WORD("%s/" RESTORE_OLD_SETTINGS, at));

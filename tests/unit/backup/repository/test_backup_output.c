@@ -79,7 +79,7 @@ static void damage_has_names(void **state)
 				   {.id = "vmtwin-b"},
 				   {.id = "vmtwin-c"},
 				   {.id = ID("0")}};
-	struct backup_points points = {p, 4};
+	struct backup_points points = {.point = p, .count = 4};
 	(void)state;
 	assert_false(output_mark_damaged_archives(
 	    "Analyzing archive private (1/2)\nprivate: f: New missing file "

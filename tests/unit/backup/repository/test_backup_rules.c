@@ -174,6 +174,27 @@ static void only_marked_points_are_good(void **state)
 	assert_int_equal(backup_points_decode(&p, BACKUP_RESTIC, "[{", ""), -EBADMSG);
 }
 
+static void keys_go_only_where_borg_encrypts(void **state)
+{
+	static const struct {
+		const char *mode;
+		bool encrypted;
+	} cases[] = {{"repokey", true},
+		     {"keyfile-blake2", true},
+		     {"authenticated", false},
+		     {"none", false},
+		     {"", false}};
+	(void)state;
+	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+		char json[128];
+		snprintf(json, sizeof json,
+			 "{\"archives\": [], \"encryption\": {\"mode\": \"%s\"}}", cases[i].mode);
+		struct backup_points p = decode(BACKUP_BORG, json, "");
+		assert_int_equal(p.encrypted, cases[i].encrypted);
+		free(p.point);
+	}
+}
+
 static void another_pairs_point_is_not_guessed(void **state)
 {
 	struct backup_points p = decode(BACKUP_BORG, archives, "0000000a");
@@ -377,6 +398,7 @@ int main(void)
 	    cmocka_unit_test(one_backup_a_night),
 	    cmocka_unit_test(only_marked_points_are_good),
 	    cmocka_unit_test(another_pairs_point_is_not_guessed),
+	    cmocka_unit_test(keys_go_only_where_borg_encrypts),
 	    cmocka_unit_test(a_wrong_clock_makes_no_newest_point),
 	    cmocka_unit_test(a_renamed_vm_keeps_its_points),
 	    cmocka_unit_test(a_namesake_has_no_claim_to_points),

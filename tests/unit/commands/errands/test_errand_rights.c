@@ -108,6 +108,8 @@ static void a_job_is_begun_only_for_the_pair_and_from_the_list(void **state)
 	bool third = is_refused(3, "try-create", "a c", "two hosts") &&
 		     is_refused(3, "begin", "", "two hosts") &&
 		     is_refused(3, "room", "/", "two hosts") &&
+		     is_refused(3, "settings", "", "two hosts") &&
+		     is_refused(3, "secrets", "", "two hosts") &&
 		     is_refused(3, "may-stop", "", "two hosts") &&
 		     is_refused(3, "history", "/\n/", "two hosts") &&
 		     is_refused(3, "keep-record", "{}", "two hosts") &&

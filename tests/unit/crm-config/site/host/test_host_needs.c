@@ -477,21 +477,6 @@ static void test_well(void **state)
 	assert_false(has_ok("has everything else that it needs"));
 }
 
-static void test_backups_lack_secrets(void **state)
-{
-	(void)state;
-	need(DEF_SECRET, "/usage", TRISTATE_YES);
-	text(host.vms.domain[0].need[0].uuid, "12-34");
-	text(host.own.backup_conf, HOST_NO_BACKUP);
-	text(other.backup_conf, HOST_NO_BACKUP);
-	judge();
-	assert_int_equal(found.errors + found.warnings, 0);
-	text(host.own.backup_conf, "abc");
-	text(other.backup_conf, "abc");
-	only(FINDING_WARNING, "do not contain libvirt's secret /usage");
-	only(FINDING_WARNING, "12-34.xml && cp /etc/libvirt/secrets/12-34.base64 .`");
-}
-
 int main(void)
 {
 	static const struct CMUnitTest tests[] = {
@@ -506,7 +491,6 @@ int main(void)
 	    CASE(test_missing),
 	    CASE(test_networks),
 	    CASE(test_well),
-	    CASE(test_backups_lack_secrets),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

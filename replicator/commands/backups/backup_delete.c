@@ -1,0 +1,77 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* `vmtwin backup --delete`: deletes the backups that a person names. */
+#include "backup/repository/roll.h"
+#include "commands/backups/backup.h"
+#include "commands/job/ask.h"
+
+#define UUID_SHOWN 8 /* characters in the list */
+
+static bool is_named(const struct backup_point *p, const char *what)
+{
+	return strcmp(p->name, what) == 0 ||
+	       (strlen(what) >= UUID_SHOWN && g_str_has_prefix(p->uuid, what));
+}
+
+static enum exit_code give_up_missing(struct backup *b, bool yes)
+{
+	struct vt_fail fail = {0};
+	if (!b->misses_points) {
+		puts("no backup is missing");
+		return EX_DONE;
+	}
+	puts("The next pruning would free the data of the missing backups for good.");
+	if (ask_for_name("repository", b->repository.conf.shown, yes) != EX_DONE)
+		return EX_FAILED;
+	if (backup_check_may_continue(b, false, &fail) < 0 ||
+	    backup_roll_strike(&b->repository, NULL, &fail) < 0)
+		return vt_error(EX_FAILED, "%s; nothing was changed", fail.text);
+	puts("the missing backups are given up");
+	return EX_DONE;
+}
+
+/* Returns the unit of the last one, or NULL if there is none. */
+static const char *print_named(const struct backup_points *points, const char *what)
+{
+	const char *unit = NULL;
+	for (const struct backup_point *p = points->point; p < points->point + points->count; p++) {
+		if (!is_named(p, what))
+			continue;
+		if (!unit)
+			puts("These backups would be deleted for good:");
+		printf("  %s%s\n", p->name, p->own ? "" : ", which another pair has made");
+		unit = p->unit;
+	}
+	return unit;
+}
+
+enum exit_code backup_delete_named(struct backup *b, const char *what, bool yes)
+{
+	struct vt_fail fail = {0};
+	struct backup_repository *r = &b->repository;
+	if (strcmp(what, "missing") == 0)
+		return give_up_missing(b, yes);
+	const char *unit = print_named(&r->points, what);
+	if (!unit)
+		return vt_error(EX_FAILED,
+				"no backup has the name or the UUID '%s'; see `vmtwin backup "
+				"--list`; nothing was changed",
+				what);
+	if (ask_confirmation(unit, yes) != EX_DONE)
+		return EX_FAILED;
+	for (size_t i = 0; i < r->points.count; i++) {
+		const struct backup_point *p = &r->points.point[i];
+		if (!is_named(p, what))
+			continue;
+		if (backup_check_may_continue(b, false, &fail) < 0 ||
+		    backup_delete(r, p, &fail) < 0)
+			return vt_error(EX_FAILED, "%s was not deleted: %s", p->name, fail.text);
+		printf("%s is deleted\n", p->name);
+	}
+	if (b->reading.damage > VT_DAMAGE_HEALED || r->unopened)
+		puts("the space is freed when the repository is no longer damaged");
+	else if (r->conf.engine == BACKUP_RESTIC && !backup_prunes(&r->conf))
+		puts("with keep = all, the space is freed by your own `restic prune`");
+	else if (backup_compact(r, &fail) < 0)
+		printf("the space is not freed yet: %s\n", fail.text);
+	return EX_DONE;
+}
