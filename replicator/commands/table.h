@@ -42,6 +42,8 @@ COMMAND(log, "log", GROUP_INSPECT, "[UNIT]", "lines|n=NUMBER follow|f json local
 	"what happened to the unit on both hosts, when and why")
 COMMAND(metrics, "metrics", GROUP_INSPECT, "", "output=FILE",
 	"print this host's metrics for Prometheus")
+COMMAND(leftovers, "leftovers", GROUP_INSPECT, "[UNIT]", "delete=TEXT yes",
+	"list what was set aside, or delete one such thing", .root = true)
 COMMAND(verify, "verify", GROUP_INSPECT, "[UNIT]",
 	"repair json due list delete=REPAIR undo=REPAIR yes unit-dir=DIR",
 	"compare both copies while the VM runs", .root = true)
@@ -157,6 +159,8 @@ COMMAND(update_host, "update-host", NULL, "STEP", "",
 COMMAND(delete_here, "delete-here", NULL, "UNIT", "dry-run yes",
 	NULL, .root = true, .relayed = true)
 COMMAND(peer_archive, "peer-archive", NULL, "UNIT", "",
+	NULL, .root = true, .relayed = true)
+COMMAND(leftovers_here, "leftovers-here", NULL, "STEP [TEXT]", "",
 	NULL, .root = true, .relayed = true)
 COMMAND(share, "share", NULL, "STEP", "",
 	NULL, .root = true, .relayed = true)

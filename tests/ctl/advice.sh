@@ -203,6 +203,13 @@ advice_of_destroy() {
 	umount "$vm_dir"
 	expect 0 "was removed" destroy
 	create --host h1 >/dev/null
+	says_source vm/unit/destroy_copy.c 'vmtwin leftovers'
+	advised vm/unit/destroy_copy.c 'vmtwin leftovers' '[01]' # 1: no other host answers here
+	says_source vm/unit/saved_memory.c 'vmtwin leftovers %s'
+	advised vm/unit/saved_memory.c 'vmtwin leftovers %s' '[01]'
+	says_source vm/unit/undefine.c 'virsh destroy %s'
+	said=${said//destroy vm1/destroy test}
+	advised vm/unit/undefine.c 'virsh destroy %s'
 }
 
 set_meta() { crm_resource --resource "$1" --meta --set-parameter "$2" --parameter-value "$3" >/dev/null; }
@@ -570,6 +577,8 @@ advice_of_seed() {
 	facts standing=syncing
 	says "$vmtwin" seed vm1 "$fs/brought"
 	advised commands/steps/seed.c 'vmtwin status %s' "$any_state"
+	says_source commands/steps/seed.c 'vmtwin leftovers'
+	advised commands/steps/seed.c 'vmtwin leftovers' '[01]'
 	cluster promote failed
 	says_source commands/steps/seed.c 'pcs resource cleanup %s-mirror-clone node=%s'
 	advised commands/steps/seed.c 'pcs resource cleanup %s-mirror-clone node=%s'

@@ -34,6 +34,7 @@
 #include "base/job/report.h"
 #include "commands/errands/jobs.h"
 #include "commands/errands/site.h"
+#include "vm/unit/former.h"
 #include "vm/unit/history.h"
 #include "vm/unit/tree.h"
 
@@ -273,6 +274,14 @@ static enum exit_code destroy(struct task *t)
 	return run(t, ARGV(VMTWIN, "destroy", t->conf.name, "--keep-data", "--force"));
 }
 
+static enum exit_code leave_old_copy(struct task *t)
+{
+	enum exit_code code = destroy(t);
+	if (code == EX_DONE)
+		former_record(&t->conf, true);
+	return code;
+}
+
 /* The request's text is the name of one of libvirt's networks. */
 static enum exit_code start_network(struct task *t)
 {
@@ -485,6 +494,7 @@ static const struct errand_row {
     {"try-release", try_release, UNIT, false},
     {"release", release, UNIT, true},
     {"destroy", destroy, UNIT, true},
+    {"leave-copy", leave_old_copy, UNIT, true},
     {"settings", exchange_settings, HOST, false},
     {"secrets", define_secrets, HOST, true},
     {"show-secrets", show_secrets, UNIT, false},

@@ -261,8 +261,8 @@ static void set_aside(const struct job *job, const char *image)
 	bool moved = dir_make(unused, 0755) == 0 && dir_move(image, kept, false) == 0;
 	job_print(job,
 		  "an interrupted import has left %s, to which the VM may have written. Delete it "
-		  "when you are sure that nothing is missing",
-		  moved ? kept : image);
+		  "when you are sure that nothing is missing%s",
+		  moved ? kept : image, moved ? "; see `vmtwin leftovers`" : "");
 }
 
 void copy_disk_give_up(const struct job *job, const struct job_record *record)

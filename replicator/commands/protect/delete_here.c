@@ -13,15 +13,14 @@
 #include "base/paths.h"
 #include "commands/job/job.h"
 #include "vm/disks/dependents.h"
-#include "vm/files/file.h"
 #include "vm/disks/layers.h"
-#include "vm/disks/volume.h"
+#include "vm/files/file.h"
 #include "vm/running/connect.h"
-#include "vm/running/domain.h"
 #include "vm/unit/apparmor.h"
 #include "vm/unit/branch.h"
 #include "vm/unit/destroy.h"
 #include "vm/unit/tree.h"
+#include "vm/unit/undefine.h"
 
 #define DELETED 1 /* ends destroy_unit(), which would give the files back */
 
@@ -52,23 +51,6 @@ static int each_copy(struct part *p,
 
 /* ---- what will go ---------------------------------------------------------------------------- */
 
-/* Sets p->dom. A VM of the same name that has no file in the unit is a different VM. */
-static void find_domain(struct part *p)
-{
-	p->dom = virDomainLookupByName(p->conn, p->conf.domain);
-	if (!p->dom)
-		return;
-	DEF_AUTO struct def_vm def = def_query(p->dom, VIR_DOMAIN_XML_INACTIVE);
-	struct vt_walk walk =
-	    vt_layers_of(&def, vt_disks_with_volumes(p->conn, p->conf.directory,
-						     VT_WORD("%s/data", p->conf.store)));
-	for (const struct vt_layer *l; (l = vt_layers_next(&walk));)
-		if (l->place == VT_IN_UNIT)
-			return;
-	virDomainFree(p->dom);
-	p->dom = NULL;
-}
-
 static int show_copy(struct part *p, const char *path, struct vt_fail *fail)
 {
 	char real[VT_PATH_MAX], size[VT_SIZE_TEXT];
@@ -89,22 +71,6 @@ static int show(struct part *p, struct vt_fail *fail)
 }
 
 /* ---- the deletion ---------------------------------------------------------------------------- */
-
-static int undefine(const struct part *p, struct vt_fail *fail)
-{
-	const unsigned flags = VIR_DOMAIN_UNDEFINE_MANAGED_SAVE |
-			       VIR_DOMAIN_UNDEFINE_SNAPSHOTS_METADATA |
-			       VIR_DOMAIN_UNDEFINE_CHECKPOINTS_METADATA | VIR_DOMAIN_UNDEFINE_NVRAM;
-	if (!p->dom)
-		return 0;
-	if (virDomainIsActive(p->dom) != 0)
-		return vt_fail(fail, -EBUSY, "the VM runs outside of the cluster; end it with `%s`",
-			       VT_SHELL("virsh", "destroy", VM_DOMAIN(p->dom)));
-	if (virDomainUndefineFlags(p->dom, flags) < 0)
-		return vt_fail(fail, -EIO, "libvirt does not forget the VM: %s",
-			       virGetLastErrorMessage());
-	return 0;
-}
 
 /* `store` may name a directory that has a person's files too. */
 static bool is_part_of_store(const char *name)
@@ -143,7 +109,7 @@ static int remove_all(struct destroy_job *j, struct vt_fail *fail)
 {
 	struct part *p = j->ctx;
 	char aside[DIR_PATH_MAX];
-	if (undefine(p, fail) < 0)
+	if (unit_undefine(p->dom, fail) < 0)
 		return fail->code;
 	if (dir_kind(j->meta) != DIR_ABSENT && destroy_keep_as(j, j->meta, "meta", aside) < 0)
 		return vt_fail(fail, -EIO, "cannot rename %s", j->meta);
@@ -190,7 +156,7 @@ static int act(struct part *p, bool dry_run, struct vt_fail *fail)
 	if (check_dependents(p, p->conf.directory, fail) < 0 ||
 	    each_copy(p, check_dependents, fail) < 0)
 		return fail->code;
-	find_domain(p);
+	p->dom = unit_find_domain(p->conn, &p->conf);
 	if (dry_run)
 		return show(p, fail);
 	return delete_part(p, fail);

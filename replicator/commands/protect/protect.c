@@ -30,6 +30,7 @@
 #include "commands/job/copies.h"
 #include "commands/job/gate.h"
 #include "commands/job/phase.h"
+#include "vm/unit/former.h"
 
 #define ASK_AGAIN_POLLS 5	    /* a guest that is booting misses the request to shut down */
 #define ADOPT_MS (24 * 3600 * 1000) /* it may copy images from another file system */
@@ -307,6 +308,7 @@ static void print_kept_copies(struct protect *p)
 {
 	if (!store_has(&p->outline.conf, ADOPT_AHEAD, DIR_FILLED))
 		return;
+	former_record(&p->outline.conf, false);
 	job_print(&p->job,
 		  "the copies of its bases stay in %s/" ADOPT_AHEAD
 		  " for the next run; if there will be none, see `vmtwin leftovers`",

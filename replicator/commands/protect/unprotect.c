@@ -158,7 +158,6 @@ static enum exit_code give_back(struct unprotect *u, const struct side *keeper)
 	return EX_DONE;
 }
 
-/* Removes the unit from a host. The paths are printed first, because no later run knows them. */
 static enum exit_code end_unit(struct unprotect *u, const struct side *side)
 {
 	const char *keeper = u->job.record.keeper;
@@ -171,12 +170,11 @@ static enum exit_code end_unit(struct unprotect *u, const struct side *side)
 	}
 	job_print(&u->job,
 		  "%s keeps a copy that may be old; do not start that. When you have seen the VM "
-		  "run on %s, delete the copy, and its definition if it has one, on %s:",
-		  side->host, keeper, side->host);
-	printf("    %s\n", VT_SHELL("rm", "-r", side->conf.directory, side->conf.store));
-	printf("    %s\n",
-	       VT_SHELL("virsh", "undefine", VM_DOMAIN_OF_UNIT(&side->conf), "--nvram"));
-	return tell(u, side, "destroy");
+		  "run on %s, delete the copy with its definition:",
+		  side->host, keeper);
+	printf("    %s\n", VT_SHELL("vmtwin", "leftovers", "--delete",
+				    VT_WORD("%s:%s", side->host, side->conf.directory)));
+	return tell(u, side, "leave-copy");
 }
 
 static enum exit_code release(struct unprotect *u, bool is_decided)

@@ -109,8 +109,8 @@ static void print_result(const struct seed_job *j)
 		       "data crosses the network\n",
 		       j->conf.domain);
 	if (j->old[0])
-		printf("  the incomplete copy that was here is kept in %s; delete it when the new "
-		       "one is up to date\n",
+		printf("  the incomplete copy that was here is kept in %s; when the new one "
+		       "is up to date, delete it with `vmtwin leftovers`\n",
 		       j->old);
 	if (j->old[0] && store_older_find(j->conf.store, &older, NULL) > STORE_OLDER_NONE &&
 	    older.linked)

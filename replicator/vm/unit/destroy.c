@@ -15,6 +15,7 @@
 #include "base/os/read_file.h"
 #include "vm/disks/spare.h"
 #include "mirror/store/metafile.h"
+#include "vm/unit/former.h"
 
 #define XML_MAX (1u << 20)
 
@@ -183,6 +184,8 @@ int destroy_unit(struct destroy_job *j, const char *unit, struct vt_fail *fail)
 		rc = destroy_keep_other_copy(j, fail);
 	if (rc == 0)
 		rc = keep_meta(j, fail);
+	if (rc == 0 && strcmp(j->unit_dir, VT_UNIT_DIR) == 0)
+		former_record(&j->conf, false);
 	if (rc == 0)
 		rc = destroy_remove_unit_file(j, fail);
 	metafile_close(&j->lock);

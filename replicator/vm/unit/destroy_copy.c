@@ -161,6 +161,6 @@ void destroy_print_copies(const struct destroy_job *j)
 	else if ((j->overwritten || j->two) && dir_kind(j->conf.directory) == DIR_FILLED)
 		printf("  these files are incomplete: the resynchronisation had not ended\n");
 	if (j->other[0])
-		printf("  the %s ones are kept in %s; delete them when nobody needs them\n",
+		printf("  the %s ones are kept in %s; see `vmtwin leftovers`\n",
 		       j->older ? "incomplete" : "older", j->other);
 }

@@ -145,7 +145,7 @@ static int read_all(struct reader *r, FTS *fts)
 		FTSENT *e = fts_read(fts);
 		if (!e)
 			break;
-		if (e->fts_level == FTS_ROOTLEVEL && e->fts_info == FTS_D)
+		if (e->fts_level == FTS_ROOTLEVEL && (e->fts_info == FTS_D || e->fts_info == FTS_F))
 			dev = e->fts_statp->st_dev;
 		rc = add_entry(r, e, dev);
 	}

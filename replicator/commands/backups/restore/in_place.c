@@ -182,9 +182,9 @@ static void report(const struct place *p)
 				source, kept));
 	job_print(p->job,
 		  "is restored from %s. Its files from before are in %s, on both hosts.\n"
-		  "  to go back to them: %s\n  to delete them, on the VM's host: %s",
+		  "  to go back to them: %s\n  to delete them:     %s",
 		  source, kept, VT_SHELL("vmtwin", "restore", r->unit, "--from", kept),
-		  VT_SHELL("rm", "-r", kept));
+		  VT_SHELL("vmtwin", "leftovers", "--delete", kept));
 }
 
 /*
