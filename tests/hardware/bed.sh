@@ -67,7 +67,7 @@ bmc_address() { echo "10.0.0.10${1#host}"; } # HOST
 
 bmc_on() { # HOST
 	ip address add "$(bmc_address "$1")/32" dev br0 &&
-		bmc_start "$lab_dir/$1.bmc" "$(bmc_address "$1")" $bmc_password "$here/chassis" "$1"
+		BMC_UUID=7e57bed011114222833344445555000${1#host} bmc_start "$lab_dir/$1.bmc" "$(bmc_address "$1")" $bmc_password "$here/chassis" "$1"
 }
 unplug() { ip address delete "$(bmc_address "$1")/32" dev br0 && bmc_stop "$lab_dir/$1.bmc" && power_off "$1"; } # HOST
 

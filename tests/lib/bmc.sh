@@ -8,10 +8,12 @@
 # shellcheck source=SCRIPTDIR/wait.sh
 . "${BASH_SOURCE[0]%/*}/wait.sh"
 
+bmc_uuid() { md5sum <<<"$1" | cut -c1-32; } # ADDRESS
+
 # bmc_start DIRECTORY ADDRESS PASSWORD COMMAND...: returns when the BMC listens on port 623 of ADDRESS, which the caller has configured.
 # Its chassis runs `COMMAND... status|on|off`; status succeeds if the host is on. COMMAND is a program, and the BMC answers nobody until it
 # has ended. PASSWORD has at most 16 characters, and no blank, quote or backslash. DIRECTORY/log has each "on" and "off", and what COMMAND printed.
-# While DIRECTORY/slow exists, each answer of the chassis takes the seconds in it.
+# While DIRECTORY/slow exists, each answer of the chassis takes the seconds in it. Its machine has the UUID $BMC_UUID, or else bmc_uuid's.
 bmc_start() {
 	local directory address=$2 secret=$3
 	mkdir -p "$1" && directory=$(realpath "$1") && bmc_stop "$directory" || return 1
@@ -25,7 +27,7 @@ bmc_start() {
 		addr $address 623
 		priv_limit admin
 		$(printf 'allowed_auths_%s md5\n' callback user operator admin)
-		guid $(md5sum <<<"$address" | cut -c1-32)
+		guid ${BMC_UUID:-$(bmc_uuid "$address")}
 		endlan
 		chassis_control "bash $directory/chassis"
 		user 2 true "admin" "$secret" admin 10 md5

@@ -21,6 +21,7 @@ note "from the first line to PRIM and SECOND green: $typed commands, $((SECONDS 
 for host in host1 host2; do
 	check "$host: check warns only that nobody is alerted" warns_only_of_alerts "$host"
 	check "$host: nobody gets in by a guess" is_closed "$host"
+	check "$host: Pacemaker saves no plans on the system disk" says 0 '^0$' on "$host" crm_attribute --name pe-input-series-max --query --quiet
 	check "$host: the targets of alerts are root's" says 0 '^600$' on "$host" stat -c %a /etc/vmtwin/alert.conf
 	check "$host: the monthly verification is scheduled" on "$host" systemctl is-active vmtwin-verify.timer
 	check "$host: no password is in the CIB, a log or a command line" keeps_passwords "$host"

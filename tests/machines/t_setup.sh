@@ -70,7 +70,16 @@ need "PRIM and SECOND green" becomes_green 300
 for who in secondary primary; do VT_SOAK=no loses_power "$who" "quorum device alone"; done
 
 scenario "swapped BMCs"
+type_step "$scenario" host2 "vmtwin setup $(bmcs host2 host1) $login --yes" || exit 1
+need "$scenario: their UUIDs show it" says 1 "the BMCs are swapped" host host1 "vmtwin setup $(bmcs host2 host1) $login --yes"
+check "$scenario: the wrong BMC is out of use" lacks '^power-' on "$primary" stonith_admin --list "$secondary"
+type_step "$scenario" both "vmtwin setup $(bmcs host1 host2) $login --yes" || exit 1
+settled
+
+scenario "swapped BMCs that tell no UUID"
+for host in host1 host2; do need "$scenario: that of $host" eval 'bmc_off $host && BMC_UUID=$(printf %032d 0) bmc_on $host'; done
 type_step "$scenario" both "vmtwin setup $(bmcs host2 host1) $login --yes" || exit 1
+check "$scenario: the site is not green" wait_for 120 says 1 "nothing shows that the BMC at .* belongs to" on "$primary" vmtwin status
 check "$scenario: no test where a VM runs" says 1 "the VM vm1 runs there" host "$secondary" "vmtwin setup --test-fencing --yes"
 said=$(host "$primary" "vmtwin setup --test-fencing --yes" 2>&1)
 need "$scenario: the test finds them" says 0 "the BMCs are swapped" echo "$said"
@@ -80,6 +89,9 @@ check "$scenario: the wrong BMC is out of use" lacks '^power-' on "$primary" sto
 settled
 type_step "$scenario" both "$(sed -n 's/.*run on both hosts: `\(.*\)`.*/\1/p' <<<"$said") --yes" || exit 1
 need "$scenario: after its advice the test passes" says 0 "The fencing of $secondary works" host "$primary" "vmtwin setup --test-fencing --yes"
+check "$scenario: that BMC is proven, and the other one is not" wait_for 200 lacks "belongs to $secondary" with_line "belongs to $primary" on "$primary" vmtwin status
+need "$scenario: the other one tells its UUID again" eval 'bmc_off $primary && bmc_on $primary'
+need "$scenario: ... which proves it" says 0 "The BMC of $primary has that host's UUID" host "$primary" "vmtwin setup --yes"
 settled
 check "$scenario: the VM never stopped" same_vm
 check "$scenario: no password is in the CIB, a log or a command line" keeps_passwords host1

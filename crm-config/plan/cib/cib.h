@@ -42,14 +42,17 @@
 
 /* The pcmk_host_list of a device that has failed the test of vmtwin setup. */
 #define CONFIG_WRONG_BMC "wrong-bmc"
+/* A node's attribute: the address of the BMC that has proven to be its own. */
+#define CONFIG_BMC_PROOF "vmtwin_bmc"
 
 /* The multiple-active of a VM that may be paused. */
 #define CONFIG_KEEP_ONE "stop_unexpected"
 
 struct config_device {
 	char id[CONFIG_ID_MAX], agent[CONFIG_ID_MAX];
-	bool vmtwin;   /* the agent is fence_vmtwin */
-	bool disabled; /* target-role=Stopped: Pacemaker doesn't use it */
+	char address[CONFIG_LIST_MAX]; /* its ip; without one, its id */
+	bool vmtwin;		       /* the agent is fence_vmtwin */
+	bool disabled;		       /* target-role=Stopped: Pacemaker doesn't use it */
 	/* pcmk_host_list, pcmk_host_map; "": not given */
 	char hosts[CONFIG_LIST_MAX], map[CONFIG_LIST_MAX];
 	/* pcmk_reboot_timeout, pcmk_off_timeout; 0: not given */
@@ -131,6 +134,10 @@ struct config_away {
 	bool standby, maintenance;
 };
 
+struct config_proof {
+	char host[CONFIG_ID_MAX], address[CONFIG_LIST_MAX];
+};
+
 /* Cluster properties and rsc_defaults that keep Pacemaker from starting or moving any resource. */
 enum config_halt {
 	CONFIG_HALT_MAINTENANCE,
@@ -172,12 +179,13 @@ struct config_cib {
 	int64_t watchdog_timeout_ms; /* stonith-watchdog-timeout; -1: twice SBD_WATCHDOG_TIMEOUT */
 	char no_quorum[CONFIG_ID_MAX], fence_reaction[CONFIG_ID_MAX];
 	bool halt[CONFIG_HALTS];
-	unsigned devices, levels, locations, resources, aways;
+	unsigned devices, levels, locations, resources, aways, proofs;
 	struct config_device device[CONFIG_DEVICES_MAX];
 	struct config_level level[CONFIG_LEVELS_MAX];
 	struct config_location location[CONFIG_LOCATIONS_MAX];
 	struct config_resource resource[CONFIG_RESOURCES_MAX];
 	struct config_away away[CONFIG_AWAY_MAX];
+	struct config_proof proof[CONFIG_DEVICES_MAX];
 	unsigned obstacles;
 	bool more_obstacles; /* there are, or may be, more than these */
 	struct config_obstacle obstacle[CONFIG_OBSTACLES_MAX];

@@ -238,6 +238,10 @@ static void read_device(struct reader *r, const xmlNode *prim, const char *type)
 	struct config_device *d = &r->cib->device[r->cib->devices++];
 	copy(r, d->id, sizeof d->id, vt_xml_attr(prim, "id"), "a device's id");
 	copy(r, d->agent, sizeof d->agent, type, d->id);
+	const char *address = value_of(r, prim, set, "ip");
+	if (!address[0])
+		address = value_of(r, prim, set, "ipaddr");
+	copy(r, d->address, sizeof d->address, address[0] ? address : d->id, "a device's address");
 	d->vmtwin = strcmp(type, "fence_vmtwin") == 0;
 	d->disabled = is_disabled(r, prim);
 	copy(r, d->hosts, sizeof d->hosts, value_of(r, prim, set, "pcmk_host_list"),
@@ -499,6 +503,16 @@ static struct outer read_rsc_defaults(struct reader *r, const xmlNode *defaults)
 			      .in = ""};
 }
 
+static void read_proof(struct reader *r, const xmlNode *n)
+{
+	const char *address = config_pair_find(n, "instance_attributes", CONFIG_BMC_PROOF);
+	if (!address || r->cib->proofs == CONFIG_DEVICES_MAX)
+		return;
+	struct config_proof *p = &r->cib->proof[r->cib->proofs++];
+	copy(r, p->host, sizeof p->host, vt_xml_attr(n, "uname"), "a host's name");
+	copy(r, p->address, sizeof p->address, address, CONFIG_BMC_PROOF);
+}
+
 static void read_node(struct reader *r, const xmlNode *n)
 {
 	const char *set = "instance_attributes";
@@ -537,6 +551,7 @@ static void read_configuration(struct reader *r, const xmlNode *conf)
 	if (r->rc == 0 && !config_cib_find_obstacles(r->cib, conf))
 		r->rc = vt_fail(r->fail, -ENOMEM, "%s: out of memory", r->source);
 	read_each(r, vt_xml_child(conf, "nodes"), "node", read_node);
+	read_each(r, vt_xml_child(conf, "nodes"), "node", read_proof);
 	read_each(r, vt_xml_child(conf, "constraints"), "rsc_location", read_location);
 	read_each(r, vt_xml_child(conf, "fencing-topology"), "fencing-level", read_level);
 }

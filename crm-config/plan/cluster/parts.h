@@ -54,6 +54,10 @@ bool config_used_against(const struct config_facts *f, const struct config_devic
 const struct config_device *config_device_named(const struct config_cib *c, const char *id);
 /* Returns true if the device loses power together with its host, as a BMC does. */
 bool config_dies_with_host(const struct config_device *d);
+/* Returns the first BMC that Pacemaker would use against host, or NULL. */
+const struct config_device *config_bmc_against(const struct config_facts *f, const char *host);
+/* Returns that BMC unless it has proven to be the host's own, or else NULL. */
+const struct config_device *config_unproven_bmc(const struct config_facts *f, const char *host);
 /* Returns true if host can be fenced, but only with a device that loses power together with it. */
 bool config_bmc_only(const struct config_facts *f, const char *host);
 /* Returns true if Pacemaker would use a fence_vmtwin device against a host of the units. */

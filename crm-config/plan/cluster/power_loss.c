@@ -12,6 +12,25 @@ bool config_dies_with_host(const struct config_device *d)
 	return config_bmc_kind(d->agent) != CONFIG_NO_BMC;
 }
 
+const struct config_device *config_bmc_against(const struct config_facts *f, const char *host)
+{
+	const struct config_cib *cib = f->cib;
+	for (const struct config_device *d = cib->device; d < cib->device + cib->devices; d++)
+		if (config_dies_with_host(d) && config_used_against(f, d, host))
+			return d;
+	return NULL;
+}
+
+const struct config_device *config_unproven_bmc(const struct config_facts *f, const char *host)
+{
+	const struct config_cib *cib = f->cib;
+	const struct config_device *d = config_bmc_against(f, host);
+	for (const struct config_proof *p = cib->proof; d && p < cib->proof + cib->proofs; p++)
+		if (strcmp(p->host, host) == 0 && strcmp(p->address, d->address) == 0)
+			return NULL;
+	return d;
+}
+
 /* All devices of a level must succeed. */
 static bool level_survives(const struct config_facts *f, const struct config_level *l,
 			   const char *host)

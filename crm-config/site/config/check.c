@@ -20,6 +20,7 @@
 #include "crm-config/site/config/cmd.h"
 #include "crm-config/site/host/gather.h"
 #include "crm-config/site/host/mains.h"
+#include "crm-config/site/host/ups.h"
 #include "crm-config/site/config/trials.h"
 #include "cluster/pacemaker/ask.h"
 
@@ -194,6 +195,18 @@ static struct host_inventory *gather(const struct input *in, struct vt_fail *fai
 }
 
 /* Only the other host's BMC is asked: a host cannot reach a BMC that shares its network port. */
+static void check_ups(struct findings *out)
+{
+	struct host_ups ups;
+	host_ups_inspect(&ups);
+	if (ups.bypasses)
+		report_finding(out, FINDING_WARNING,
+			       "UPS: %s would power this host off alone, and its VMs would move to "
+			       "a host that is going down too; run `vmtwin setup --ups`",
+			       ups.program);
+	host_ups_free(&ups);
+}
+
 static void check_mains(const struct config_files *files, const char *self, struct findings *out)
 {
 	static struct config_model model; /* large */
@@ -217,10 +230,11 @@ static int check_host(struct input *in, struct vt_fail *fail)
 	host_check(&facts, host, &peer, &in->findings);
 	if (!in->described && host->vms.progress == HOST_FINISHED && !host->vms.problem[0])
 		config_check_by_trials(&facts, in->files.host_path, &in->findings);
-	if (!in->described)
+	if (!in->described) {
 		config_check_backups(&facts, host, !in->peer_facts, &in->findings);
-	if (!in->described)
 		check_mains(&in->files, host->own.host, &in->findings);
+		check_ups(&in->findings);
+	}
 	host_gather_free(host);
 	return 0;
 }

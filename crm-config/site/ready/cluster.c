@@ -117,6 +117,16 @@ static const struct config_device *check_devices(const struct ready_cluster *c,
 	return best;
 }
 
+static void check_bmc(const struct ready_cluster *c, struct vt_ready *out)
+{
+	const struct config_device *d = config_unproven_bmc(c->facts, c->peer);
+	if (d)
+		vt_ready_note(out, VT_READY_DOUBT, VT_READY_UNTESTED, "vmtwin setup",
+			      "nothing shows that the BMC at %s belongs to %s, so a fencing may "
+			      "switch off another machine",
+			      d->address, c->peer);
+}
+
 static void check_votes(const struct ready_cluster *c, struct vt_ready *out)
 {
 	const struct config_corosync *conf = c->facts->corosync;
@@ -187,6 +197,7 @@ void ready_check_survival(const struct ready_cluster *c, struct vt_ready *out)
 	check_votes(c, &found);
 	const struct config_device *device = check_devices(c, &found);
 	check_configuration(c, &found);
+	check_bmc(c, &found);
 	/* If the peer is offline, the takeover is under way, and only its duration is of use. */
 	if (peer->online)
 		vt_ready_merge(out, &found);

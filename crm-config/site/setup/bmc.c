@@ -4,6 +4,8 @@
  * the fence device names a script that reads it. fence_ipmilan would put a password on ipmitool's
  * command line, so it gets no password, and runs that script in place of ipmitool.
  */
+#include <glib.h>
+
 #include "base/conf/secret.h"
 #include "base/conf/unitfile.h"
 #include "base/text/xml.h"
@@ -13,6 +15,7 @@
 #define TRY_DIR VT_BMC_DIR ".try"
 #define SLOW_MS 4500 /* two calls must fit into the time of level 1, or "off" is never sent */
 #define IPMITOOL "/usr/bin/ipmitool"
+#define GET_SYSTEM_GUID "raw", "0x06", "0x37"
 
 static bool uses_ipmitool(const struct config_power *p)
 {
@@ -243,6 +246,35 @@ static enum setup_power run_agent(struct setup *s, const struct config_power *p,
 enum setup_power setup_bmc_do(struct setup *s, const char *host, const char *action)
 {
 	return run_agent(s, setup_bmc_of(s, host), action);
+}
+
+/* fence_ipmilan cannot ask for it, so ipmitool gets the device's options. */
+void setup_bmc_uuid(struct setup *s, const char *host, char out[SETUP_LINE_MAX])
+{
+	static const char *const flags[][2] = {{"ip", "-H"},
+					       {"ipport", "-p"},
+					       {"username", "-U"},
+					       {"privlvl", "-L"},
+					       {"cipher", "-C"}};
+	const struct config_power *p = setup_bmc_of(s, host);
+	const struct files f = files_of(s, VT_BMC_DIR, host);
+	out[0] = '\0';
+	if (!uses_ipmitool(p) || !is_ours(s, host))
+		return;
+	g_autoptr(GStrvBuilder) builder = g_strv_builder_new();
+	bool lanplus = config_bool_parse(config_power_option(p, "lanplus"), false);
+	g_strv_builder_add_many(builder, f.script, "-I", lanplus ? "lanplus" : "lan", NULL);
+	for (size_t i = 0; i < G_N_ELEMENTS(flags); i++)
+		if (config_power_option(p, flags[i][0]))
+			g_strv_builder_add_many(builder, flags[i][1],
+						config_power_option(p, flags[i][0]), NULL);
+	g_strv_builder_add_many(builder, GET_SYSTEM_GUID, NULL);
+	g_auto(GStrv) words = g_strv_builder_end(builder);
+	if (setup_try(s, NULL, (const char *const *)words) != 0)
+		return;
+	/* Warnings come first. */
+	const char *last = strrchr(g_strchomp(s->output), '\n');
+	g_strlcpy(out, last ? last + 1 : s->output, SETUP_LINE_MAX);
 }
 
 /* An agent ignores an option that it does not know. */

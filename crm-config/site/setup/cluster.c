@@ -7,7 +7,10 @@
 #include "crm-config/site/change/apply.h"
 #include "crm-config/site/setup/setup.h"
 #include "cluster/pacemaker/ask.h"
+#include "cluster/pacemaker/tools.h"
 
+#define SAVED_INPUTS(...) \
+	ARGV(CRM_ATTRIBUTE, "--type", "crm_config", "--name", "pe-input-series-max", __VA_ARGS__)
 #define PERSON_MS (15 * 60 * 1000) /* until somebody has typed the command on the other host */
 #define START_MS (5 * 60 * 1000)
 #define ADDR_WORD_MAX (HOST_ADDR_MAX + 8)
@@ -229,4 +232,13 @@ int setup_apply(struct setup *s)
 	if (apply_site(s, (struct config_apply){0}) < 0)
 		return -EIO;
 	return setup_wait(s, START_MS, devices_run);
+}
+
+/* While that write hangs Pacemaker restarts its daemons, and then the VMs. A person's choice stays.
+ */
+int setup_spare_system_disk(struct setup *s)
+{
+	if (setup_try(s, NULL, SAVED_INPUTS("--query")) == 0)
+		return 0;
+	return setup_run(s, NULL, SAVED_INPUTS("--update", "0"));
 }

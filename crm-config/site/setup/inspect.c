@@ -28,7 +28,7 @@ int setup_read_corosync(struct setup *s)
 }
 
 /* A cluster that is stopped has its resources on the disk. */
-static int read_cib(struct setup *s)
+int setup_read_cib(struct setup *s)
 {
 	struct vt_fail why = {0};
 	char *text = pacemaker_ask_cib(PACEMAKER_JOB_TIMEOUT_MS, &why);
@@ -161,7 +161,7 @@ static int fits_cluster(struct setup *s)
 int setup_inspect_local(struct setup *s)
 {
 	int rc = setup_read_corosync(s);
-	if ((rc < 0 && rc != -ENOENT) || read_cib(s) < 0 || (!s->self && name_hosts(s) < 0))
+	if ((rc < 0 && rc != -ENOENT) || setup_read_cib(s) < 0 || (!s->self && name_hosts(s) < 0))
 		return -EINVAL;
 	unsigned resources = s->cib.devices + s->cib.resources + s->cib.others;
 	s->here = setup_judge_cluster(rc == 0 ? &s->corosync : NULL, resources, s->self, s->peer);

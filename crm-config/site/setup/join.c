@@ -157,7 +157,8 @@ int setup_join_start(struct setup *s)
 {
 	if (setup_run(s, NULL, PCS("cluster", "enable")) < 0 ||
 	    setup_run(s, NULL, PCS("cluster", "start")) < 0 ||
-	    setup_wait(s, JOIN_MS, setup_both_are_online) < 0)
+	    setup_wait(s, JOIN_MS, setup_both_are_online) < 0 ||
+	    setup_forget_proof(s, s->self) < 0) /* it was that of the lost machine */
 		return -EIO;
 	unlink(SETUP_JOINING);
 	return 0;

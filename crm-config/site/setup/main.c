@@ -33,6 +33,8 @@ static const char help[] =
     "                             host of a running site, it changes the whole site\n"
     "  --test-fencing             reboot the other host by a fencing; no VM may run there\n"
     "  --no-test-fencing          do not offer that\n"
+    "  --ups                      only this, on one host: have NUT or apcupsd on both hosts\n"
+    "                             shut the site down when the battery runs out\n"
     "  --dry-run                  check and print the plan, change nothing\n"
     "  --yes                      ask only for what lets it log in\n\n"
     "Exit codes: 0 this host's part is done, 1 refused or failed, 64 wrong usage.\n";
@@ -49,7 +51,9 @@ static int set_up(struct setup *s)
 	if (mkdir(SETUP_SCRATCH, 0700) < 0)
 		return setup_fail(s, "cannot make " SETUP_SCRATCH ": %s", strerror(errno));
 	int rc = -EINVAL;
-	if (setup_inspect_hosts(s) >= 0)
+	if (s->options.ups)
+		rc = setup_connect_ups(s);
+	else if (setup_inspect_hosts(s) >= 0)
 		rc = setup_take_steps(s);
 	if (setup_remove(s, SETUP_SCRATCH) < 0)
 		return -EIO;
@@ -81,7 +85,8 @@ static int answer(struct setup *s, const char *errand)
 		       {"setup-idle", setup_answer_idle},    {"setup-off", setup_answer_off},
 		       {"setup-fast", setup_answer_fast},    {"setup-normal", setup_answer_normal},
 		       {"setup-vote", setup_answer_vote},    {"setup-open", setup_answer_open},
-		       {"setup-lock", setup_answer_lock}};
+		       {"setup-lock", setup_answer_lock},    {"setup-uuids", setup_answer_uuids},
+		       {"setup-ups", setup_answer_ups}};
 	for (size_t i = 0; i < sizeof errands / sizeof errands[0]; i++)
 		if (strcmp(errand, errands[i].name) == 0)
 			return errands[i].run(s);

@@ -22,6 +22,7 @@
 	ROW("password-file", "=FILE", TEXT, password_file)         \
 	ROW("test-fencing", "", FLAG, test)                        \
 	ROW("no-test-fencing", "", FLAG, no_test)                  \
+	ROW("ups", "", FLAG, ups)                                  \
 	ROW("yes", "", FLAG, yes)                                  \
 	ROW("dry-run", "", FLAG, dry_run)
 #define AS_WORD(name, value, kind, field) name value " "
@@ -84,6 +85,8 @@ enum exit_code setup_read_options(struct setup_cli_options *options, const struc
 						"--%s is empty, too long, or given too often",
 						row->name);
 	const char *wrong = mistake(options, call->arguments);
+	if (options->ups && call->options > 1 + options->yes + options->dry_run)
+		wrong = "--ups goes with no other setting; run it afterwards";
 	if (wrong)
 		return vt_error(EX_BAD_USAGE, "%s", wrong);
 	for (int i = 0; i < call->arguments; i++)

@@ -30,6 +30,11 @@ enum setup_wiring { SETUP_UNPROVEN, SETUP_RIGHT, SETUP_SWAPPED };
  * host; the first reported "on" before. Returns SETUP_RIGHT, SETUP_SWAPPED or SETUP_UNPROVEN.
  */
 enum setup_wiring setup_judge_bmcs(enum setup_power of_stopped, enum setup_power of_running);
+/*
+ * Decides the same from UUIDs in hexadecimal, which may be "": the one that a host's BMC tells,
+ * that host's own, and the other host's.
+ */
+enum setup_wiring setup_judge_uuid(const char *of_bmc, const char *of_host, const char *of_other);
 
 /*
  * Copies text, the content of /etc/hosts, to out, with address in place of Debian's 127.0.1.1 on

@@ -17,7 +17,9 @@
  *   bmc.c        BMCs and their passwords
  *   device.c     the quorum device
  *   join.c       a blank host beside a living one
+ *   prove.c      which BMC belongs to which host
  *   test.c       a real fencing
+ *   ups.c        the software of a UPS
  *   timing.c     another timing for a running site
  *   renew.c      new workers, by live moves
  *   switch_on.c  a host that a fencing has left off
@@ -67,7 +69,7 @@ struct setup_cli_options {
 	const char *device, *witness, *timing, *cluster, *ssh_user, *password_file;
 	const char *bmc_user, *bmc_agent;
 	struct setup_list ring, bmc, bmc_option, bmc_password_file;
-	bool bmc_alone, test, no_test, yes, dry_run;
+	bool bmc_alone, ups, test, no_test, yes, dry_run;
 };
 
 struct setup {
@@ -238,6 +240,8 @@ int setup_lock_passwords(struct setup *s);
  * such file, or another negative errno.
  */
 int setup_read_corosync(struct setup *s);
+/* Reads s->cib anew, and sets s->running. Returns 0, or a negative errno. */
+int setup_read_cib(struct setup *s);
 /*
  * Reads this host's cluster, determines the hosts' names, and sets s->here. Returns 0, or -EINVAL,
  * as for a cluster of other hosts.
@@ -292,6 +296,27 @@ const struct config_power *setup_bmc_of(const struct setup *s, const char *host)
  * succeeds, SETUP_OFF if it reports "off", and SETUP_SILENT otherwise.
  */
 enum setup_power setup_bmc_do(struct setup *s, const char *host, const char *action);
+/* Writes the UUID of the machine that host's BMC belongs to, or "" if it does not tell. */
+void setup_bmc_uuid(struct setup *s, const char *host, char out[SETUP_LINE_MAX]);
+
+/* ---- prove.c, ups.c. An int is 0, or a negative errno ---- */
+
+/* Proves each BMC that it can by UUIDs, and prints the result. It fails if they are swapped. */
+int setup_prove_bmcs(struct setup *s);
+/* Errand: prints this host's UUID, a comma, and the one that the other host's BMC tells. */
+int setup_answer_uuids(struct setup *s);
+/* Records that the host's BMC in the CIB is its own, or takes that back. */
+int setup_record_proof(struct setup *s, const char *host);
+int setup_forget_proof(struct setup *s, const char *host);
+/* Disables the host's fence device until it gets another address, or is armed again. */
+void setup_disarm_bmc(struct setup *s, const char *host);
+int setup_arm_bmc(struct setup *s, const char *host);
+/* Disarms both, and fails. `first_step` are the words before the advice "run on both hosts". */
+int setup_refuse_swapped_bmcs(struct setup *s, const char *first_step);
+
+/* Connects the UPS's software on both hosts, or as an errand on this one. */
+int setup_connect_ups(struct setup *s);
+int setup_answer_ups(struct setup *s);
 
 /* ---- switch_on.c ---- */
 
@@ -389,6 +414,8 @@ int setup_preview(struct setup *s);
  * Returns 0, or a negative errno.
  */
 int setup_apply(struct setup *s);
+/* Stops Pacemaker from saving each of its plans. Returns 0, or a negative errno. */
+int setup_spare_system_disk(struct setup *s);
 
 /* ---- timing.c, renew.c ---- */
 

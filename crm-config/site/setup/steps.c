@@ -174,6 +174,7 @@ static const struct step {
     {LEADS, "add the quorum device", setup_device_is_due, setup_device_add},
     {LEADS, "make sure that both hosts have its vote", has_device, setup_device_start},
     {LEADS, "configure the fence devices and their levels", setup_applies_first, setup_apply},
+    {LEADS, "keep Pacemaker from waiting for the system disk", NULL, setup_spare_system_disk},
     {LEADS, "shorten corosync's times", setup_wants_fast_timing, setup_time_corosync},
     {LEADS, "give each unit the timing", setup_wants_new_timing, setup_time_units},
     {LEADS, "renew the workers that need it: the VMs move live, and back",
@@ -221,11 +222,15 @@ static int join(struct setup *s)
 {
 	if (setup_join_check(s) < 0 || take(s, plan(s, JOINS)) < 0)
 		return -EINVAL;
-	if (!s->options.dry_run)
-		printf("%s is in the cluster. `vmtwin status` shows how far the copies are, and "
-		       "what the VMs\nlack here.\n",
-		       s->self);
-	return 0;
+	if (s->options.dry_run)
+		return 0;
+	s->finished = true;
+	printf("%s is in the cluster. `vmtwin status` shows how far the copies are, and what the "
+	       "VMs\nlack here.\n",
+	       s->self);
+	if (setup_inspect_local(s) < 0)
+		return -EINVAL;
+	return setup_prove_bmcs(s);
 }
 
 static bool only_timing_changes(struct setup *s)
@@ -266,6 +271,8 @@ int setup_take_steps(struct setup *s)
 		return 0;
 	}
 	s->finished = true;
+	if (setup_prove_bmcs(s) < 0)
+		return -EINVAL;
 	setup_errand(s, "setup-boot"); /* it flushes what pcs has written there */
 	setup_print_next_steps(s);
 	return setup_offer_test(s);

@@ -75,34 +75,11 @@ static bool has_power_device(const struct setup *s)
 	return setup_bmc_of(s, s->peer)->agent[0];
 }
 
-static int use_device(struct setup *s, const char *of, const char *against)
-{
-	char id[VT_HOST_NAME_MAX + 8];
-	snprintf(id, sizeof id, "power-%s", of);
-	return pacemaker_set_parameter(id, "pcmk_host_list", against, &s->fail);
-}
-
-/* Disables the host's fence device until it gets another address, or passes this test. */
-static void disarm(struct setup *s, const char *host)
-{
-	int rc = use_device(s, host, CONFIG_WRONG_BMC);
-	printf("%s: the fence device of %s %s\n", s->self, host,
-	       rc == 0 ? "is not used until it is corrected" : "is STILL in use");
-}
-
 static int handle_swapped_bmcs(struct setup *s)
 {
-	const char *own = config_power_option(setup_bmc_of(s, s->self), "ip");
-	const char *other = config_power_option(setup_bmc_of(s, s->peer), "ip");
-	disarm(s, s->self);
-	disarm(s, s->peer);
 	bool on = setup_bmc_do(s, s->self, "on") == SETUP_ON;
-	return setup_fail(s,
-			  "the BMCs are swapped: the one at %s belongs to %s, so a fencing would "
-			  "switch off the wrong host. %s. When it is up, run on both hosts: "
-			  "`vmtwin setup --bmc %s=%s --bmc %s=%s`",
-			  own, s->peer, on ? "That host is booting again" : "Switch that host on",
-			  s->self, other, s->peer, own);
+	return setup_refuse_swapped_bmcs(s, on ? "That host is booting again. When it is up,"
+					       : "Switch that host on. When it is up,");
 }
 
 static int bmc_has_noticed(struct setup *s)
@@ -113,7 +90,7 @@ static int bmc_has_noticed(struct setup *s)
 		return vt_fail(&s->fail, -EAGAIN, "%s is shutting down", s->peer);
 	if (wiring == SETUP_SWAPPED)
 		return handle_swapped_bmcs(s);
-	return use_device(s, s->peer, s->peer);
+	return setup_arm_bmc(s, s->peer);
 }
 
 static int prove_bmc(struct setup *s)
@@ -129,7 +106,7 @@ static int prove_bmc(struct setup *s)
 	int rc = setup_wait(s, OFF_MS, bmc_has_noticed);
 	if (rc != -EAGAIN)
 		return rc;
-	disarm(s, s->peer);
+	setup_disarm_bmc(s, s->peer);
 	return setup_fail(s,
 			  "%s was shut down, but the BMC at %s has not shown that it is its own. "
 			  "If the host is off, that address is wrong: switch it on, and run on "
@@ -185,6 +162,8 @@ static int test(struct setup *s)
 				  "%s was fenced, but is not back in the cluster with a new boot "
 				  "after %d minutes; look at its console",
 				  s->peer, BOOT_MS / 60000);
+	if (setup_record_proof(s, s->peer) < 0)
+		return -EIO;
 	printf("The fencing of %s works. To test that of %s, run on %s while no VM runs on %s:\n\n "
 	       "   vmtwin setup --test-fencing\n\n",
 	       s->peer, s->self, s->peer, s->self);

@@ -10,7 +10,7 @@
 #include "base/text/text.h"
 
 static const char *const states[] = {"", "yes", "doubt", "no", NULL};
-static const char *const causes[] = {"place", "cluster", "host", "data", NULL};
+static const char *const causes[] = {"untested", "place", "cluster", "host", "data", NULL};
 
 void vt_ready_note(struct vt_ready *r, enum vt_ready_state state, enum vt_ready_cause cause,
 		   const char *command, const char *fmt, ...)
@@ -97,7 +97,9 @@ void vt_ready_put(const struct vt_ready *r, struct vt_kv *kv)
 	vt_job_put(&r->job, kv);
 	if (r->state == VT_READY_UNREPORTED)
 		return;
-	vt_kv_add(kv, "ready", "%s", states[r->state]);
+	/* Release 0.5.0 would wait for that doubt's end, and never finish an update. */
+	vt_kv_add(kv, "ready", "%s",
+		  states[vt_ready_is_only_untested(r) ? VT_READY_YES : r->state]);
 	vt_kv_add(kv, "ready-takeover_s", "%ld", r->takeover_s);
 	if (r->checking)
 		vt_kv_add(kv, "ready-checking", "1");
@@ -137,8 +139,10 @@ void vt_ready_take(struct vt_ready *r, const struct vt_kv *kv, const char *prefi
 	char key[64];
 	*r = (struct vt_ready){.state = VT_READY_UNREPORTED};
 	/* An unknown state from a later release counts as a doubt. */
-	vt_ready_note(r, vt_name_index(states, value_of(kv, prefix, ""), VT_READY_DOUBT),
-		      vt_name_index(causes, value_of(kv, prefix, "-cause"), VT_READY_HOST),
+	enum vt_ready_state state = vt_name_index(states, value_of(kv, prefix, ""), VT_READY_DOUBT);
+	enum vt_ready_cause cause =
+	    vt_name_index(causes, value_of(kv, prefix, "-cause"), VT_READY_HOST);
+	vt_ready_note(r, cause == VT_READY_UNTESTED ? VT_READY_DOUBT : state, cause,
 		      value_of(kv, prefix, "-command"), "%s", value_of(kv, prefix, "-text"));
 	r->dependent = value_of(kv, prefix, "-dependent")[0] == '1';
 	r->checking = value_of(kv, prefix, "-checking")[0] == '1';

@@ -31,10 +31,12 @@ enum vt_ready_state {
 
 /* What is wrong. Of two causes the later one here is shown first. */
 enum vt_ready_cause {
-	VT_READY_PLACE,	  /* Pacemaker would not start the VM here */
-	VT_READY_CLUSTER, /* this host could not continue alone: fencing, quorum */
-	VT_READY_HOST,	  /* this host lacks something that the VM needs */
-	VT_READY_DATA,	  /* some of the VM's data is not in the unit */
+	VT_READY_UNTESTED, /* a doubt about a BMC. Only a person ends it, so no job waits for that
+			    */
+	VT_READY_PLACE,	   /* Pacemaker would not start the VM here */
+	VT_READY_CLUSTER,  /* this host could not continue alone: fencing, quorum */
+	VT_READY_HOST,	   /* this host lacks something that the VM needs */
+	VT_READY_DATA,	   /* some of the VM's data is not in the unit */
 };
 
 /* For a live move, which is no part of the verdict. */
@@ -69,6 +71,10 @@ struct vt_ready {
  */
 void vt_ready_note(struct vt_ready *r, enum vt_ready_state state, enum vt_ready_cause cause,
 		   const char *command, const char *fmt, ...) __attribute__((format(printf, 5, 6)));
+static inline bool vt_ready_is_only_untested(const struct vt_ready *r)
+{
+	return r->state == VT_READY_DOUBT && r->cause == VT_READY_UNTESTED;
+}
 /*
  * Moves r's command into its text, because the host `gone`, on which it was to be run, does not
  * answer. stand_in is a host on which the command helps as well, or NULL.

@@ -512,6 +512,8 @@ static const struct errand_row {
     {"setup-vote", for_setup, SITE, true},
     {"setup-open", for_setup, SITE, true},
     {"setup-lock", for_setup, SITE, true},
+    {"setup-uuids", for_setup, SITE, false},
+    {"setup-ups", for_setup, SITE, true},
     {"begin", begin, WORDS, true},
     {"follow", follow, HOST, false},
     {"interrupt", interrupt, HOST, false},

@@ -168,6 +168,14 @@ static enum job_outcome judge_move(struct job_aim *aim, const struct status_unit
 	return back || unwanted ? JOB_MISSED : JOB_PENDING;
 }
 
+static bool is_green(const struct status_unit *unit, int host)
+{
+	struct status_unit rest = *unit;
+	if (vt_ready_is_only_untested(&rest.host[host].ready))
+		rest.host[host].ready.state = VT_READY_YES;
+	return status_colour_shown(&rest, host) == VT_GREEN;
+}
+
 static bool is_reached(enum job_goal goal, const struct status_unit *unit)
 {
 	bool runs = unit->vm.state == VT_VM_RUNNING && !unit->vm.stray,
@@ -175,8 +183,7 @@ static bool is_reached(enum job_goal goal, const struct status_unit *unit)
 	if (goal != JOB_GREEN)
 		return goal == JOB_RUNS ? runs : off;
 	/* A VM that is off although it should run makes its host red. */
-	return (runs || off) && status_colour_shown(unit, 0) == VT_GREEN &&
-	       status_colour_shown(unit, 1) == VT_GREEN;
+	return (runs || off) && is_green(unit, 0) && is_green(unit, 1);
 }
 
 enum job_outcome job_evaluate_goal(struct job_aim *aim, const struct status_unit *unit,

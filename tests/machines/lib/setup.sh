@@ -64,7 +64,7 @@ warns_only_of_alerts() { # HOST
 	local said
 	said=$(on "$1" vmtwin check) || { echo "$said"; return 1; }
 	grep -q '^warning  *alerts: this host would tell nobody' <<<"$said" &&
-		! grep '^warning' <<<"$said" | grep -vE '^warning +(alerts:|clock: not synchronised|delays within|network default .* is NAT|host. may stay off|.*: (an answer takes|a write of 4 KiB|/run/world/guest/))'
+		! grep '^warning' <<<"$said" | grep -vE '^warning +(alerts:|backups: none are made|clock: not synchronised|delays within|network default .* is NAT|host. may stay off|.*: (an answer takes|a write of 4 KiB|/run/world/guest/))'
 }
 
 # pcs has its logins, no password opens pcsd, and the vote needs TLS.

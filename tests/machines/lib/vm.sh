@@ -8,6 +8,8 @@ VT_GUEST_WORDS=vmtwin.rate=5
 # There is no AppArmor in a container, and maybe no KVM.
 libvirt_in_container() { # HOST
 	install -m 755 "$repo/tests/guest/emulator" "$lab_dir/$1$VT_EMULATOR" &&
+		host "$1" 'mkdir -p /etc/vmtwin && touch /etc/vmtwin/unsafe-live-moves' &&
+		echo "host_uuid = \"$(bmc_uuid "$(bmc_address "$1")")\"" >>"$lab_dir/$1/etc/libvirt/libvirtd.conf" && # it has no firmware
 		host "$1" 'echo "security_driver = \"none\"" >>/etc/libvirt/qemu.conf && systemctl restart libvirtd'
 }
 

@@ -205,6 +205,10 @@ static void test_other_goals(void **state)
 	aim.goal = JOB_GREEN;
 	assert_outcome(JOB_REACHED);
 	assert_int_equal(job_evaluate_goal(&aim, NULL, &crm), JOB_PENDING);
+	to->ready = (struct vt_ready){.state = VT_READY_DOUBT, .cause = VT_READY_HOST};
+	assert_outcome(JOB_PENDING);
+	to->ready.cause = VT_READY_UNTESTED;
+	assert_outcome(JOB_REACHED);
 	to->colour = VT_ORANGE;
 	assert_outcome(JOB_PENDING);
 	aim.goal = JOB_OFF;

@@ -264,6 +264,14 @@ static void a_verdict_travels_unchanged(void **state)
 	vt_ready_take(&there, &kv, "");
 	assert_true(vt_ready_same(&ready, &there) && there.dependent && !there.command[0]);
 	assert_string_equal(there.text, "a b");
+
+	ready = (struct vt_ready){.state = VT_READY_YES};
+	vt_ready_note(&ready, VT_READY_DOUBT, VT_READY_UNTESTED, "", "a BMC");
+	vt_kv_init(&kv);
+	vt_ready_put(&ready, &kv);
+	vt_ready_take(&there, &kv, "");
+	assert_true(vt_ready_same(&ready, &there));
+	assert_string_equal(vt_kv_get(&kv, "ready"), "yes"); /* all that 0.5.0 reads */
 }
 
 #define ODD "Bob's <b>PC & \"B\xc3\xbcro\""

@@ -59,8 +59,11 @@ static int well(void **state)
 	(void)state;
 	config_cib_init(&cib);
 	cib.devices = 1;
-	cib.device[0] =
-	    (struct config_device){.id = "power", .agent = "fence_ipmilan", .hosts = "host1 host2"};
+	cib.device[0] = (struct config_device){.id = "power",
+					       .agent = "fence_ipmilan",
+					       .address = "192.0.2.1",
+					       .hosts = "host1 host2"};
+	cib.proof[cib.proofs++] = (struct config_proof){"host1", "192.0.2.1"};
 	cluster = (struct ready_cluster){.self = "host2",
 					 .peer = "host1",
 					 .facts = &facts,
@@ -241,12 +244,25 @@ static void an_older_pacemaker_must_not_be_led_by_the_newer(void **state)
 	expect(VT_READY_YES, "", "");
 }
 
+static void a_bmc_counts_when_it_is_proven_for_its_host(void **state)
+{
+	(void)state;
+	expect(VT_READY_YES, "", "");
+	strcpy(cib.device[0].address, "192.0.2.2");
+	expect(VT_READY_DOUBT, "the BMC at 192.0.2.2 belongs to host1", "vmtwin setup");
+	cib.proof[cib.proofs++] = (struct config_proof){"host2", "192.0.2.2"};
+	expect(VT_READY_DOUBT, "the BMC at 192.0.2.2 belongs to host1", "vmtwin setup");
+	strcpy(cib.device[0].agent, "fence_apc_snmp");
+	expect(VT_READY_YES, "", "");
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 	    cmocka_unit_test_setup(fencing_has_to_work, well),
 	    cmocka_unit_test_setup(an_older_pacemaker_must_not_be_led_by_the_newer, well),
 	    cmocka_unit_test_setup(a_bmc_dies_with_its_host, well),
+	    cmocka_unit_test_setup(a_bmc_counts_when_it_is_proven_for_its_host, well),
 	    cmocka_unit_test_setup(a_bmc_hides_no_trouble, well),
 	    cmocka_unit_test_setup(the_time_is_that_of_a_pulled_plug, well),
 	    cmocka_unit_test_setup(errors_of_the_check_count, well),

@@ -43,6 +43,25 @@ static void a_bmc_is_right_if_it_alone_has_noticed(void **state)
 					 wanted[stopped][running]);
 }
 
+static void a_bmc_is_right_if_it_has_the_uuid_of_its_host_alone(void **state)
+{
+	const char *one = "00112233-4455-6677-8899-aabbccddeeff";
+	const char *two = "00112233-4455-6677-8899-aabbccddee01";
+	const char *orders[] = {" 00 11 22 33 44 55 66 77 88 99 aa bb cc dd ee ff",
+				" 33 22 11 00 55 44 77 66 88 99 aa bb cc dd ee ff\n",
+				" ff ee dd cc bb aa 99 88 77 66 55 44 33 22 11 00"};
+	(void)state;
+	for (int i = 0; i < 3; i++) {
+		assert_int_equal(setup_judge_uuid(orders[i], one, two), SETUP_RIGHT);
+		assert_int_equal(setup_judge_uuid(orders[i], two, one), SETUP_SWAPPED);
+		assert_int_equal(setup_judge_uuid(orders[i], one, one), SETUP_UNPROVEN);
+		assert_int_equal(setup_judge_uuid(orders[i], one, ""), SETUP_UNPROVEN);
+	}
+	assert_int_equal(setup_judge_uuid("", one, two), SETUP_UNPROVEN);
+	assert_int_equal(setup_judge_uuid("ff112233-4455-6677-8899-aabbccddeeff", one, two),
+			 SETUP_UNPROVEN);
+}
+
 static void corrects(const char *before, const char *after)
 {
 	char text[256] = "";
@@ -69,6 +88,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 	    cmocka_unit_test(only_debians_empty_cluster_may_go),
 	    cmocka_unit_test(a_bmc_is_right_if_it_alone_has_noticed),
+	    cmocka_unit_test(a_bmc_is_right_if_it_has_the_uuid_of_its_host_alone),
 	    cmocka_unit_test(only_the_installers_line_is_corrected),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
