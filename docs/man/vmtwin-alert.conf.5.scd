@@ -6,11 +6,11 @@ vmtwin-alert.conf - where vmtwin sends its alerts
 
 # DESCRIPTION
 
-*vmtwin-watch*(8) reads /etc/vmtwin/alert.conf, and reads it again as soon as it changes. Write the same file on both hosts, and run *vmtwin
-alert --test* on both. Its URLs may have tokens, so the service takes the rights of group and others from the file.
+*vmtwin-watch*(8) reads /etc/vmtwin/alert.conf, and reads it again as soon as it changes. The hosts share this file, and *vmtwin alert --add*
+adds a target to it. Its URLs may have tokens, so the service takes the rights of group and others from the file.
 
 Each line is _key_ = _value_, in UTF-8. Empty lines and lines starting with # are ignored. If the file has an error, that is logged, the
-previous settings stay in force until the service is restarted, and *vmtwin check* shows the line.
+previous settings stay in force, and *vmtwin check* shows the line.
 
 Messages are delivered by the account *vmtwin*, which has no privileges (*nobody*, if that account is missing). A delivery that fails, or
 takes more than 45 seconds, is repeated until it succeeds, by both hosts in turn. The pause doubles from 5 seconds to a minute, and a

@@ -6,7 +6,7 @@ vmtwin-backup.conf - where and when vmtwin saves its VMs
 
 # DESCRIPTION
 
-If /etc/vmtwin/backup.conf exists, each VM is saved once a night. Write the same file on both hosts. *vmtwin backup*, *vmtwin restore* and
+If /etc/vmtwin/backup.conf exists, each VM is saved once a night. The hosts share this file. *vmtwin backup*, *vmtwin restore* and
 *vmtwin drill* read it each time they run. /usr/share/doc/vmtwin/docs/guide/BACKUP.md is the guide.
 
 The file must belong to root, and nobody else may write to it. If it has a password or an *environment* line, nobody else may read it
@@ -19,7 +19,7 @@ vmtwind.service starts *vmtwin-backup.timer*, which runs *vmtwin backup --due* e
 
 Keys and fixed words may be in any letter case, and have the other spellings that *vmtwin-unit*(5) describes.
 
-Set exactly one of the keys *borg*, *restic* and *command*.
+Set exactly one of the keys *borg*, *restic* and *command*, or *backups = no*.
 
 *borg*
 	A repository of borg 1.2 or 1.4: a full path, or an address such as ssh://vms@nas/./repository.
@@ -35,7 +35,8 @@ Set exactly one of the keys *borg*, *restic* and *command*.
 	error output goes to the terminal or the journal, and only its exit code to status and alerts.
 
 *password_file*
-	The file with the repository's password. Only root may read it. Default: /etc/vmtwin/backup.password.
+	The file with the repository's password. Only root may read it. Default: /etc/vmtwin/backup.password, which the hosts share
+	too. Any other file has to be copied.
 
 *environment*
 	_NAME_=_VALUE_: a variable for the program, such as a bucket's keys or BORG_RSH. Up to 16 lines. The program does not get the
@@ -48,6 +49,12 @@ Set exactly one of the keys *borg*, *restic* and *command*.
 *skip*
 	Units or VMs that get no nightly backup. They are saved only if you name them in the command. Separate them with blanks or commas: *test1,
 	"Windows 10"*. They raise no alarm. Letter case matters only between names that differ in nothing else. An unknown name is ignored.
+
+*skip_disks*
+	Disks outside their units that are saved in another way, such as *vm1/vdb vm2/sda*. A backup that lacks them is not partial.
+
+*backups*
+	*no*: vmtwin makes no backups, and *vmtwin check* does not warn of that. Default: yes.
 
 *hour*
 	The hour of local time at which a night begins, from 0 to 23, or as *02:00* or *10pm*. A VM is due when it has no good backup

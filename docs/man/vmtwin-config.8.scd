@@ -311,7 +311,8 @@ decides this host's readiness: /usr/share/doc/vmtwin/docs/reference/READINESS.md
 - corosync, pacemaker and vmtwind start at boot. libvirt-guests does not, or it only shuts VMs down, as Debian sets it.
 - The watchdog of *vmtwind.conf*(5) exists.
 - Alerts are set up: *vmtwin-alert.conf*(5) has a target, and *vmtwin-watch*(8) runs.
-- If there is a *vmtwin-backup.conf*(5), it has no error, and both hosts have it, can open the repository and can mount a backup.
+- Backups are set up or declined. *vmtwin-backup.conf*(5) has no error, and both hosts have it, can open the repository and can mount a backup.
+- NUT or apcupsd, if it watches a UPS here, shuts the site down with vmtwin.
 
 *Names*
 

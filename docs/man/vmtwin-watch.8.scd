@@ -12,6 +12,7 @@ units, and it asks Pacemaker when something has changed. It writes what it finds
 the targets in *vmtwin-alert.conf*(5).
 
 It also copies the outcomes of backups and drills to the other host, and reads *vmtwin-backup.conf*(5) to know when a backup is missing.
+When a host's settings for alerts or backups have changed, it brings them to the other host.
 
 It changes nothing in the cluster, and no VM depends on it. You may restart it at any time. Its log is in the journal:
 *journalctl -u vmtwin-watch*.

@@ -103,6 +103,10 @@ Where a command takes an existing _UNIT_, the name of its VM is accepted too. If
 		*--test-fencing* ends the setup with a test that fences and reboots the other host. No VM may run there. With
 		*--no-test-fencing*, the test is not offered.
 
+	*--ups*
+		Does nothing else, and is run on one host. It has NUT or apcupsd on both hosts run *vmtwin shutdown --site --within 5min* when the
+		battery runs out. Replaced lines stay as comments.
+
 	*--dry-run*, *--yes*
 		*--dry-run* only checks, and prints the plan. With *--yes*, the command asks only for what lets it log in.
 
@@ -259,19 +263,22 @@ revert or restore that has begun to replace files.
 	again. Ctrl-C does not cancel the shutdown. If the other host is not in the cluster, or the cluster does not run, only this host is shut
 	down. Other nodes of the cluster stay on.
 
-	On each host on which apcupsd runs, or NUT's upsmon as a primary, the command tells the UPS to cut the power at the end. The UPS restores the
-	power as soon as there is mains power, even if the mains never failed. The cut affects every device that is plugged into the UPS.
+	On a terminal and without *--within*, the shutdown is planned work. The command asks first, unless *--yes* is given. It waits up to a day for
+	the guests, and leaves the UPS alone.
+
+	Otherwise, on each host on which apcupsd runs, or NUT's upsmon as a primary, the command tells the UPS to cut the power at the end. The UPS
+	restores the power as soon as there is mains power, even if the mains never failed. The cut affects every device that is plugged into the UPS.
 
 	*--force*
 		Proceed even if a unit's VM runs on a deleted file. The data in that file is then lost. This option is needed only on a terminal. Without
 		a terminal, for example when a UPS calls it, the command prints a warning and continues.
 
 	*--stay-off*
-		For planned work: the UPS is not told to cut the power, so the hosts stay off.
+		The UPS is not told to cut the power, so the hosts stay off.
 
 	*--within* _TIME_
 		The time after which both hosts must be off, from 1min to 24h, such as 90s or 2.5min. A bare number means seconds.
-		Default: 5min. Guests that still run one minute before the
+		Default without a terminal: 5min. Guests that still run one minute before the
 		end are switched off by force. If _TIME_ is shorter than two minutes, that happens after half of it. Ten seconds before the
 		end a host that is still on is powered off without waiting for its services; with apcupsd, twenty seconds before.
 
@@ -317,17 +324,27 @@ revert or restore that has begun to replace files.
 		backup. The column UUID has the first digits of the VM's UUID, which tell VMs of the same name apart.
 		The command needs no cluster, and the unit need not exist.
 
-	*--init*
-		Makes an encrypted repository, and a random password if there is none. Keep a copy of the password away from both hosts.
+	*--init* [*--borg* _ADDRESS_ | *--restic* _ADDRESS_] [*--existing*]
+		Writes the address into *vmtwin-backup.conf*(5) of both hosts, and makes an encrypted repository, and a random password if there is
+		none. Keep a copy of the password away from both hosts. The address *-* is read from the input. With *--existing* it makes no
+		repository, and reads the password of that one from the input. If it fails, the settings stay as they were.
+
+	*--decline*
+		Records that the site wants no backups from vmtwin, so that *vmtwin check* does not warn.
+
+	*--delete* _POINT_|_UUID_|*missing* [*--yes*]
+		Deletes one backup, or all of the VM whose UUID begins with these eight or more digits, and frees their space. *missing* gives up
+		the backups that have vanished from a restic repository. It asks first, unless *--yes* is given.
 
 	*--check*
 		Reads the whole repository back. (The nightly check reads only a part of it.) The command changes nothing. It lists the damaged backups,
 		and exits with 1 if there is damage. Backups wait meanwhile.
 
-	*--repair* [*--shared*] [*--yes*]
+	*--repair* [*--shared*] [*--copied*] [*--yes*]
 		On a local path or a share, it first offers to take out the files that the disk cannot read.
 		Then it reads all of the repository twice. If both readings find the same damage, it shows what would be lost, and asks for confirmation unless
-		*--yes* is given. Then it removes the unreadable data. It deletes no backup, and it keeps the files that it replaces where it can.
+		*--yes* is given. Then it removes the unreadable data. It deletes no backup, and it keeps the files that it replaces. Where it
+		cannot, it needs *--copied*, which says that you have a copy of the repository.
 		Without *--shared*, it refuses a repository that holds archives which this pair of hosts has not made. It exits with 1 if backups still
 		lack data.
 
@@ -512,9 +529,21 @@ revert or restore that has begun to replace files.
 	Prints the guest's screen at the end of its last drill, as a PNG file. The picture stays on the host that made the drill, and is
 	fetched from there through the cluster. It may show secrets, so only root may run this.
 
+*alert --add* _ADDRESS_
+	Sends a test message to _ADDRESS_, which has one of the forms in *vmtwin-alert.conf*(5), and adds it to that file of both hosts if it was
+	delivered. Then the other host tests all targets. The address *-* is read from the input.
+
 *alert --test*
 	Sends a test message to each target of *vmtwin-alert.conf*(5), and one heartbeat, in the same way as real ones. The message is as
 	large as the largest alarm, and each server's answer is shown. It fails if one could not be sent, or if no target is configured.
+
+*settings* [*--keep* _HOST_]
+	Lists all settings of the site that differ from the defaults, without secrets, and says if the hosts disagree on those for alerts or
+	backups. *--keep* decides such a conflict: both hosts get the files of _HOST_.
+
+*leftovers* [_UNIT_] | *--delete* _NAME_ [*--yes*]
+	Lists what vmtwin has set aside on both hosts. A name is _HOST_:_PATH_, or only the path of something that is mirrored. *--delete* deletes
+	one for good, and asks first unless *--yes* is given. It refuses while a VM or a program uses it, and while the unit has a job.
 
 *on* _HOST_ _COMMAND_ _UNIT_ [*--yes*|*--verbose*]
 	Runs *explain*, *verify*, *force-primary* or *discard-fork* on _HOST_, through the cluster. The last two need *--yes*. *explain* shows

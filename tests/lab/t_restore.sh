@@ -78,7 +78,7 @@ if [ "$VT_SOAK" = yes ]; then
 	need "the way back, typed on the secondary" type_on "$(second)" "$(block 'In place' 3 | head -n 1)"
 	is_restored "back" late "early late"
 	need "the guest has all that it had before the restore" follows "$world/replaced.log"
-	check "the old files are deleted" type_on "$(vm_host)" "$(block 'In place' 3 | tail -n 1)"
+	check "the old files are deleted" type_on "$(second)" "$(block 'In place' 3 | tail -n 1) --yes"
 	need "green" becomes_green
 
 	host=$(vm_host) to=$(second)

@@ -87,8 +87,7 @@ fi
 other_site pair --destdir "$build/tree" || { fail "no new pair"; exit; }
 repository=$nas/borg point=${point_of[borg]} reads=0
 need "the new pair has fencing" on host1 timeout 300 pcs-lines < <(commands "$repo/crm-config/examples/lab-fencing.pcs")
-need "and the repository" eval 'configure "borg = $repository" && on_both install -m 600 /run/world/password /etc/vmtwin/backup.password'
-need "the VM is restored there" type_on host2 "$(block 'On a new pair' 1)"
+need "the VM is restored there" type_on host2 "$(block 'On a new pair' 1 | sed '1s|$| </run/world/password|')"
 is_restored "a new pair"
 check "it has its old UUID" says 0 "$(sed -n 's|.*<uuid>\(.*\)</uuid>|\1|p' "$world/guest/vm1.xml")" virsh_on host2 domuuid vm1
 check "green" becomes_green

@@ -13,10 +13,6 @@ type_lines() { # HOST LINES
 	local line
 	while read -r -u 5 line; do type_step setup "$1" "$line" || exit 1; done 5<<<"$2"
 }
-logins() {
-	ssh_install host2 && script_prepare host1 && script_prepare host2 &&
-		host host1 'ssh-keyscan host2 >>.ssh/known_hosts && cat .ssh/id_ed25519.pub' | host host2 'grep ^ssh- >>.ssh/authorized_keys'
-}
 last_end() { on "$1" systemctl show -P ExecMainExitTimestampMonotonic vmtwin-backup.service; } # HOST
 has_ended_since() { [ "$(last_end "$1")" -gt "$2" ]; }                                          # HOST TIME
 # The next full hour comes at once.
@@ -37,7 +33,7 @@ ssh_steps() { # HOST
 		type_lines "$1" "$(blocks "$repo/docs/guide/BACKUP.md" | sed -n 's/vms@nas/ops@host3/; s/^a_server_with_ssh 1 //p' |
 			sed 's|^ssh-copy-id|SSH_ASKPASS=/root/askpass SSH_ASKPASS_REQUIRE=force &|')"
 }
-init_fails() { configure "borg = $1" && says 1 "$2" job host1 backup --init; } # ADDRESS TEXT
+init_fails() { says 1 "$2" job host1 backup --init --borg "$1"; } # ADDRESS TEXT
 
 night() { # ENGINE
 	cp "$console" "$world/before.log"
@@ -57,19 +53,19 @@ night() { # ENGINE
 
 cp "$guest/initrd-watched" "$world/guest/initrd" # it has a guest agent
 type_step packages both "apt-get install $backup_packages" || exit 1
-need "root logs in on the other machines" logins
+need "root logs in on the third machine" eval 'script_prepare host1 && script_prepare host2'
 need "both hosts have a share" nas_begins
 for host in host1 host2; do check "$host: the timer runs without being enabled" on $host systemctl is-active vmtwin-backup.timer; done
 check "a drill boots the secondary's copy" says 0 booted job "$(vm_host)" drill vm1
 
-type_lines host1 "$(setup_lines | head -n 3)"
+type_lines host1 "$(setup_lines | head -n 1)"
 night borg
-type_lines host1 "$(setup_lines | tail -n +4)"
+type_lines host1 "$(setup_lines | tail -n +2)"
 check "status shows the backup" wait_for 60 says 0 'backup' job host2 status
 for host in host1 host2; do check "$host: check finds no error" on $host vmtwin check; done
 
 need "the pair forgets that it has a backup" forgets
-type_lines host1 "$(setup_lines | head -n 3 | sed 's|borg = [^'\'']*|restic = sftp:host3:vms|')"
+type_lines host1 "$(setup_lines | head -n 1 | sed 's|--borg .*|--restic sftp:host3:vms|')"
 night restic
 
 need "the pair forgets that one too" forgets
@@ -78,7 +74,7 @@ check "a server without borg" init_fails ssh://root@host3/./repository 'has no b
 type_step packages host3 "apt-get install borgbackup" || exit 1
 ssh_steps host1
 check "an address without /./" init_fails ssh://ops@host3/repository 'written with /\./'
-type_lines host1 "$(setup_lines | head -n 3 | sed 's|/srv/nas/vms|ssh://ops@host3/./repository|')"
+type_lines host1 "$(setup_lines | head -n 1 | sed 's|/srv/nas/vms|ssh://ops@host3/./repository|')"
 check "check names the host that cannot log in" says 0 'warning +backups on host2: .*ssh-copy-id' on host1 vmtwin check
 ssh_steps host2
 check "... and then finds it ready" says 0 'ok +backups on host2' on host1 vmtwin check

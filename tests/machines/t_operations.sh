@@ -106,18 +106,24 @@ on_both() { host host1 "$1" & host host2 "$1"; wait; } # LINE
 block_the_ups_runs_out_1() {
 	site_goes_down "shutdown --site" host1 "$vms" host host2 "$(own_line "$(blocks "$1" | sed -n "s/^$2 1 //p")")"
 }
+connects_ups() { # PROGRAM PAGE SECTION BLOCK
+	check "$1: check warns" says 0 "UPS: $1 would power this host off alone" with_line . on host1 vmtwin check
+	type_block "${@:2}"
+	check "$1: check no longer warns" lacks 'UPS:' with_line . on_both "vmtwin check"
+}
 block_the_ups_runs_out_2() {
 	type_step NUT both "apt-get install ${ups_packages[0]} && cd /etc/nut && echo MODE=standalone >nut.conf && echo 'ups.status: OL' >ups.dev &&
 		printf '[ups]\\ndriver = dummy-ups\\nport = ups.dev\\n' >ups.conf && printf '[mon]\\npassword = test\\nupsmon primary\\n' >upsd.users &&
 		echo 'MONITOR ups@127.0.0.1 1 mon test primary' >>upsmon.conf && sed -i 's/^FINALDELAY.*/FINALDELAY 0/; /^POWERDOWNFLAG/d' upsmon.conf &&
 		systemctl restart nut-server" || exit 1
-	type_block "$@"
+	on_both "systemctl restart nut-monitor"
+	connects_ups NUT "$@"
+	on_both "sed -i 's/--within 5min/--within ${within_s}s/' /etc/nut/upsmon.conf && systemctl restart nut-monitor"
 	let_run 10 # upsmon logs in
 	site_goes_down "NUT on both hosts" host2 "$vms" on_both "upsmon -c fsd"
-}
-block_the_ups_runs_out_3() {
 	type_step apcupsd both "apt-get purge ${ups_packages[0]} && apt-get install ${ups_packages[1]}" || exit 1
-	type_block "$@"
+	connects_ups apcupsd "$@"
+	on_both "sed -i 's/--within 5min/--within ${within_s}s/' /etc/apcupsd/doshutdown"
 	site_goes_down apcupsd host1 "$vms" host host1 "/etc/apcupsd/apccontrol doshutdown"
 }
 after_the_ups_runs_out() {
@@ -167,7 +173,7 @@ block_rename_a_vm_1() {
 	spare=$(other "${ran_on[vm2]}") ran_on[erp]=${ran_on[vm2]}
 	type_block "$@"
 	vms="vm1 erp vm3"
-	check "the old copy is deleted" host "$spare" "rm -r $images/vm2 $images/.vmtwin/vm2"
+	check "the old copy is deleted" host host1 "vmtwin leftovers --delete $spare:$images/vm2 --yes"
 	need "it starts on the other host" type_line host1 "vmtwin move erp"
 	check "with its TPM" has_its_tpm erp
 }

@@ -24,7 +24,10 @@ prepare_backups() { # HOST
 [ "$(vm_host)" = host1 ] || need "the VM moves to host1" type_line host1 "vmtwin move vm1 host1"
 need "PRIM and SECOND green" becomes_green 300
 need "host1 has borg and a share" prepare_backups host1
-need "and a repository" type_line host1 "echo 'borg = $repository' >/etc/vmtwin/backup.conf && vmtwin backup --init"
+need "and a repository" type_line host1 "vmtwin backup --init --borg $repository"
+check "host2 has its password" are_equal "$(on host1 cat /etc/vmtwin/backup.password)" "$(on host2 cat /etc/vmtwin/backup.password)"
+need "host2 alone gets an address for alerts" host host2 "echo 'alert = /usr/bin/logger -t sent' >>/etc/vmtwin/alert.conf"
+need "host1 has it too" wait_for 60 on host1 grep -q logger /etc/vmtwin/alert.conf
 need "the VM writes" goes_on 10 120 # or its start after the move would count as one of the scenario
 scenario "a site of an earlier release is closed"
 need "$scenario: hacluster has a password" on_both bash -c 'echo hacluster:x | chpasswd'
@@ -39,6 +42,7 @@ check "$scenario: the VM never stopped" same_vm
 scenario "lost host replaced"
 need "$scenario: host2 and its disk are gone" lose_host2
 need "$scenario: host1 goes on alone" wait_for 120 is_alone
+check "$scenario: it sends an alarm" wait_for 400 says 0 'vmtwin ALARM' on host1 journalctl -t sent
 need "$scenario: host1 makes a backup alone" type_line host1 "vmtwin backup"
 need "$scenario: pcs forgets all logins, as after a theft" type_line host1 "pcs pcsd deauth"
 need "host1 has ssh" ssh_install host1
@@ -61,6 +65,9 @@ for host in host1 host2; do check "$scenario: pcs on $host may use both hosts, a
 need "$scenario: host2 gets borg and the share" prepare_backups host2
 check "$scenario: it makes a backup with the settings that it has fetched" type_line host2 "vmtwin backup && vmtwin check"
 check "$scenario: it lists both points" has_points 2 host2
+check "$scenario: it has the site's alerts" host host2 "vmtwin alert --test"
+need "$scenario: they are removed there" on host2 truncate -s 0 /etc/vmtwin/alert.conf
+check "$scenario: ... and so on host1" wait_for 60 on host1 test ! -s /etc/vmtwin/alert.conf
 need "the backups are removed" backups_end
 settled
 check "$scenario: the VM never stopped" same_vm

@@ -14,6 +14,7 @@ set_up() {
 	wait "$office" || exit 1
 	type_step "a webhook and a heartbeat" both "umask 077; printf '%s\n' 'alert = http://web.example.org/hooks/$hook_token' 'heartbeat = http://web.example.org/ping' >/etc/vmtwin/alert.conf" || exit 1
 	while read -r -u 5 section _ line; do
+		[[ $line != "vmtwin alert"* ]] || { type_step "$section" host2 "$line" && continue; exit 1; }
 		line=${line%%  *# both}
 		[[ $line != *--nagios ]] || need "the plug-in has its state" wait_for 120 both_ok
 		type_step "$section" both "$line" || exit 1
