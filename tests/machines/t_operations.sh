@@ -107,23 +107,23 @@ block_the_ups_runs_out_1() {
 	site_goes_down "shutdown --site" host1 "$vms" host host2 "$(own_line "$(blocks "$1" | sed -n "s/^$2 1 //p")")"
 }
 connects_ups() { # PROGRAM PAGE SECTION BLOCK
+	local host
 	check "$1: check warns" says 0 "UPS: $1 would power this host off alone" with_line . on host1 vmtwin check
 	type_block "${@:2}"
-	check "$1: check no longer warns" lacks 'UPS:' with_line . on_both "vmtwin check"
+	for host in host1 host2; do check "$1: check on $host no longer warns" lacks 'UPS:' with_line . on $host vmtwin check; done
 }
 block_the_ups_runs_out_2() {
 	type_step NUT both "apt-get install ${ups_packages[0]} && cd /etc/nut && echo MODE=standalone >nut.conf && echo 'ups.status: OL' >ups.dev &&
 		printf '[ups]\\ndriver = dummy-ups\\nport = ups.dev\\n' >ups.conf && printf '[mon]\\npassword = test\\nupsmon primary\\n' >upsd.users &&
 		echo 'MONITOR ups@127.0.0.1 1 mon test primary' >>upsmon.conf && sed -i 's/^FINALDELAY.*/FINALDELAY 0/; /^POWERDOWNFLAG/d' upsmon.conf &&
 		systemctl restart nut-server" || exit 1
-	on_both "systemctl restart nut-monitor"
 	connects_ups NUT "$@"
-	on_both "sed -i 's/--within 5min/--within ${within_s}s/' /etc/nut/upsmon.conf && systemctl restart nut-monitor"
+	type_step NUT both "sed -i 's/--within 5min/--within ${within_s}s/' /etc/nut/upsmon.conf && systemctl restart nut-monitor" || exit 1
 	let_run 10 # upsmon logs in
 	site_goes_down "NUT on both hosts" host2 "$vms" on_both "upsmon -c fsd"
 	type_step apcupsd both "apt-get purge ${ups_packages[0]} && apt-get install ${ups_packages[1]}" || exit 1
 	connects_ups apcupsd "$@"
-	on_both "sed -i 's/--within 5min/--within ${within_s}s/' /etc/apcupsd/doshutdown"
+	type_step apcupsd both "sed -i 's/--within 5min/--within ${within_s}s/' /etc/apcupsd/doshutdown" || exit 1
 	site_goes_down apcupsd host1 "$vms" host host1 "/etc/apcupsd/apccontrol doshutdown"
 }
 after_the_ups_runs_out() {
