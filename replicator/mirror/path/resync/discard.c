@@ -12,6 +12,7 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/param.h>
+#include <sys/sendfile.h>
 #include <time.h>
 #include <unistd.h>
 
@@ -228,7 +229,8 @@ static int copy_piece(struct discard_end *end, int from, off_t size)
 		return -errno;
 	end->at = data;
 	size_t length = (size_t)MIN(hole - data, COPY_PIECE);
-	if (copy_file_range(from, &end->at, end->fd, &to, length, 0) < 0 || fdatasync(end->fd) < 0)
+	if (lseek(end->fd, to, SEEK_SET) < 0 || sendfile(end->fd, from, &end->at, length) < 0 ||
+	    fdatasync(end->fd) < 0)
 		return -errno;
 	return 1;
 }
