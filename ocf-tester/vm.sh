@@ -315,7 +315,8 @@ obeys validate-all guest_check=yes; ended "vm: guest_check=yes is refused" 6 'mu
 obeys monitor guest_check=agent guest_timeout=1; ended "vm: a guest without an agent does not hang" 0
 virsh -q -c "$test_uri" shutdown test >/dev/null
 mkdir -p /run/vmtwin && exec {site_down}>/run/vmtwin/site-down && flock --shared "$site_down"
-obeys monitor on_guest_shutdown=stay_off; ended "vm: shut down with the site, stay_off: it is not disabled" 7 'its guest shut down'
+obeys monitor on_guest_shutdown=stay_off; ended "vm: shut down with the site, stay_off: it is not started again" 0
+check "vm: ... and not disabled" denies grep -qs 'parameter-value Stopped' <(cat "$work/crm_resource.log" 2>/dev/null)
 exec {site_down}>&-
 obeys monitor; ended "vm: shut down from inside: it is to be started again" 7 'its guest shut down'
 obeys monitor on_guest_shutdown=stay_off; ended "vm: shut down from inside, stay_off: no failure" 0

@@ -14,10 +14,12 @@ while read -r -u 4 step where command; do
 done 4< <(readme_steps "$repo/docs/guide/BY-HAND.md" | own_words | grep '^[12] ')
 need "the VM is protected, with a word about the BMCs" says 0 "vmtwin setup" type_line host1 "vmtwin protect vm1"
 need "it reads its disk" read_back 2 120
-check "status names the cure" wait_for 90 says 0 "vmtwin setup" on host1 vmtwin status
+check "status names the cure" wait_for 90 says 1 "vmtwin setup" on host1 vmtwin status
 
 scenario "quorum device added"
 VT_SOAK=no type_step "$scenario" both "vmtwin setup" || exit 1
+check "$scenario: nothing has proven the BMCs" wait_for 120 says 1 "nothing shows that the BMC at" on host1 vmtwin status
+VT_SOAK=no type_step "$scenario" both "vmtwin setup --bmc host1=$(bmc_address host1) --bmc host2=$(bmc_address host2) --bmc-option cipher=3" || exit 1
 settled
 check "$scenario: the VM never stopped" same_vm
 check "$scenario: nobody was fenced" nobody_fenced
