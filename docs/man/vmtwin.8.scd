@@ -531,7 +531,7 @@ revert or restore that has begun to replace files.
 
 *alert --add* _ADDRESS_
 	Sends a test message to _ADDRESS_, which has one of the forms in *vmtwin-alert.conf*(5), and adds it to that file of both hosts if it was
-	delivered. Then the other host tests all targets. The address *-* is read from the input.
+	delivered. Both hosts test the other targets too. The address *-* is read from the input.
 
 *alert --test*
 	Sends a test message to each target of *vmtwin-alert.conf*(5), and one heartbeat, in the same way as real ones. The message is as

@@ -159,6 +159,8 @@ static enum exit_code add(const struct vt_command *cmd, const char *address)
 	} else if (!try_target(cmd, &conf, &conf.target[before], test_message())) {
 		return vt_error(EX_FAILED, "the address is not added; nothing was changed");
 	} else {
+		for (int i = 0; i < before; i++) /* as the other host will */
+			try_target(cmd, &conf, &conf.target[i], test_message());
 		int rc = vt_write_file(VT_ALERT_CONF,
 				       (struct vt_new_file){text, strlen(text), .mode = 0600});
 		if (rc < 0)
