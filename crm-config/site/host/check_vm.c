@@ -275,6 +275,8 @@ void host_check_domain(const struct host_audit *j, unsigned number, const struct
 				    u->domain, host_here(j), vt_libvirt_daemon());
 	check_machine(j, u, d);
 	host_check_zone(j, u, d);
+	if (j->ready)
+		memcpy(j->ready->around.keys, d->keys, sizeof d->keys);
 	check_memory(j, u, d);
 }
 

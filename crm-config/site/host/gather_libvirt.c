@@ -14,6 +14,7 @@
 #include "vm/disks/volume.h"
 #include "vm/running/connect.h"
 #include "vm/running/domain.h"
+#include "vm/running/secrets.h"
 #include "base/paths.h"
 #include "base/text/xml.h"
 #include "crm-config/site/host/parts.h"
@@ -358,6 +359,7 @@ void host_libvirt_needs(struct host_libvirt *l, const struct vt_unitconf *u,
 	unsigned long version = 0;
 	if (def->secrets && virConnectGetLibVersion(l->conn, &version) == 0)
 		d->sealed_secrets = version >= SEALS_SECRETS;
+	vm_secrets_fingerprint(def, d->keys, sizeof d->keys);
 	find_namesake(l, u, def, d);
 	for (struct host_need *n = d->need; n < d->need + d->needs; n++) {
 		if (n->kind == DEF_NETWORK)

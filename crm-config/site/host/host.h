@@ -230,9 +230,10 @@ struct host_domain {
 		char path[VT_PATH_MAX]; /* "": there is none */
 		char drive[HOST_TYPE_MAX];
 	} hanging_file, hanging_medium;
-	bool sealed_secrets; /* libvirt encrypts their files with a key of its host */
-	bool local_time;     /* as in struct def_vm */
-	char namesake[128];  /* another VM in libvirt that has its name or its uuid; "": none */
+	bool sealed_secrets;	 /* libvirt encrypts their files with a key of its host */
+	bool local_time;	 /* as in struct def_vm */
+	char keys[VT_KEYS_TEXT]; /* vm_secrets_fingerprint() */
+	char namesake[128];	 /* another VM in libvirt that has its name or its uuid; "": none */
 	char namesake_uuid[VT_UUID_TEXT];
 	char unfit[400]; /* why QEMU here can't run that machine or CPU; "": it can */
 	uint64_t memory_kib;

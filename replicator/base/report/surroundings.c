@@ -22,7 +22,8 @@ static const struct field {
 	const char *key;
 	size_t offset, cap;
 } fields[] = {FIELD("ready-zone", zone.name), FIELD("ready-offsets", zone.offsets),
-	      FIELD("ready-wired", wired), FIELD("ready-isolated", isolated)};
+	      FIELD("ready-wired", wired), FIELD("ready-isolated", isolated),
+	      FIELD("ready-keys", keys)};
 #define FIELDS_END (fields + sizeof fields / sizeof fields[0])
 
 static const char *text_of(const struct vt_surroundings *s, const struct field *f)

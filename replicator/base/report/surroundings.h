@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * The properties of a host that a guest must find unchanged on the other host: the time zone and
- * the bridges. No host can judge that alone, so readiness passes them on, and vmtwind compares
- * them.
+ * The properties of a host that a guest must find unchanged on the other host: the time zone, the
+ * bridges and the keys of its data. No host can judge that alone, so readiness passes them on, and
+ * vmtwind compares them.
  */
 #ifndef VMTWIN_BASE_REPORT_SURROUNDINGS_H
 #define VMTWIN_BASE_REPORT_SURROUNDINGS_H
@@ -11,6 +11,8 @@
 #include <stddef.h>
 
 #include "base/data/kv.h"
+
+#define VT_KEYS_TEXT 17 /* 64 bits in hexadecimal */
 
 struct vt_zone {
 	char name[48];	  /* "Europe/Berlin"; "": it is not known */
@@ -21,6 +23,7 @@ struct vt_surroundings {
 	struct vt_zone zone; /* only if the guest's clock has the local time, as Windows expects */
 	/* The VM's bridges with a network card among their ports, and those without any uplink. */
 	char wired[96], isolated[96];
+	char keys[VT_KEYS_TEXT]; /* vm_secrets_fingerprint() */
 };
 
 /* Adds the keys ready-zone and so on (docs/internals/CONTROL.md). Those that are empty are left
@@ -28,7 +31,7 @@ struct vt_surroundings {
 void vt_surroundings_put(const struct vt_surroundings *s, struct vt_kv *kv);
 /* Returns the values of the keys PREFIXready-zone and so on. A missing key yields "". */
 struct vt_surroundings vt_surroundings_take(const struct vt_kv *kv, const char *prefix);
-/* Returns true if a and b have the same time zone and the same bridges. */
+/* Returns true if a and b have the same time zone, bridges and keys. */
 bool vt_surroundings_same(const struct vt_surroundings *a, const struct vt_surroundings *b);
 /*
  * Finds a bridge that is isolated here but wired on the other host, and writes its name to out.

@@ -117,6 +117,20 @@ static void judge_bridges(const struct entry *e, struct vt_ready *r)
 			      e->unit->m->self_name);
 }
 
+/* No command is named: one that copies a key could overwrite the only one that opens the data. */
+static void judge_keys(const struct entry *e, struct vt_ready *r)
+{
+	const char *own = r->around.keys, *other = e->peer_around.keys;
+	if (vt_mirror_of(e->state) == VT_MIRROR_SECOND && own[0] && other[0] &&
+	    strcmp(own, other) != 0)
+		vt_ready_note(
+		    r, VT_READY_NO, VT_READY_HOST, "",
+		    "a secret of libvirt that decrypts a disk or the TPM of domain %s has "
+		    "another value on %s than on %s: the VM can't start on both; give both "
+		    "hosts the current passphrase with `virsh secret-set-value`",
+		    e->unit->conf.domain, e->unit->m->self_name, e->unit->peer_name);
+}
+
 static void judge_guard(const struct master_unit *unit, struct vt_ready *r)
 {
 	if (unit->has_status && vt_kv_long(&unit->status.kv, "unguarded", 0))
@@ -142,6 +156,7 @@ static struct vt_ready shown(const struct entry *e)
 		judge_guard(e->unit, &r);
 		judge_zone(e, &r);
 		judge_bridges(e, &r);
+		judge_keys(e, &r);
 		return r;
 	}
 	bool late = vt_boottime_ns() - e->since_ns > FIRST_MS * VT_NS_PER_MS;

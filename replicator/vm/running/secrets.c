@@ -8,6 +8,7 @@
 #include "base/paths.h"
 #include "base/text/json_read.h"
 #include "base/text/shell.h"
+#include "protocol/link/link.h"
 #include "vm/running/connect.h"
 
 struct secrets {
@@ -143,4 +144,35 @@ int vm_secrets_import(const char *text, struct vt_fail *fail)
 	json_object_put(document);
 	free_secrets(&here);
 	return rc;
+}
+
+static bool add_value(GString *values, virSecretPtr secret)
+{
+	char uuid[VIR_UUID_STRING_BUFLEN];
+	if (!secret || virSecretGetUUIDString(secret, uuid) != 0)
+		return false;
+	g_autofree char *value = value_in_base64(secret, uuid);
+	if (value)
+		g_string_append_printf(values, "%s\n", value);
+	return value != NULL;
+}
+
+void vm_secrets_fingerprint(const struct def_vm *def, char *out, size_t cap)
+{
+	uint8_t key[32];
+	out[0] = '\0';
+	if (!def->secrets ||
+	    link_derive_key(key, VT_AUTHKEY, (const uint8_t *)"vmtwin disk keys", NULL) < 0)
+		return;
+	const struct secrets here = list_secrets();
+	g_autoptr(GString) values = g_string_new(NULL);
+	bool all_read = true;
+	for (const struct def_secret *s = def->secrets; s && all_read; s = s->next)
+		all_read = !s->key || add_value(values, find(&here, s->name));
+	free_secrets(&here);
+	if (!all_read || values->len == 0)
+		return;
+	g_autofree char *sum =
+	    g_compute_hmac_for_string(G_CHECKSUM_SHA256, key, sizeof key, values->str, -1);
+	g_strlcpy(out, sum, cap);
 }

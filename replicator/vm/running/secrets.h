@@ -21,5 +21,11 @@ char *vm_secrets_export(const struct def_vm *def, const struct def_secret **lack
  * if one has another value. Returns 0, or a negative errno with the reason in fail.
  */
 int vm_secrets_import(const char *text, struct vt_fail *fail);
+/*
+ * Writes a fingerprint of the keys that decrypt the VM's data to out[cap], for the other host to
+ * compare. Without the cluster's key it does not help to guess them. Writes "" if the VM has no
+ * key, or if this host cannot read one of them.
+ */
+void vm_secrets_fingerprint(const struct def_vm *def, char *out, size_t cap);
 
 #endif
