@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-#include "commands/errands/jobs.h"
-
+/* The errands by which the gate on one host uses a job's record and state on the other. */
 #include <errno.h>
 #include <glib.h>
 #include <inttypes.h>
@@ -10,27 +9,39 @@
 #include "base/os/child.h"
 #include "base/text/shell.h"
 #include "cluster/errand/claim.h"
+#include "commands/errands/internal.h"
 #include "vm/job/record.h"
 
 #define READ_MS 3000
 #define CHANGE_MS 60000 /* the files of a backup may go with a record */
 
+struct job_errand {
+	const char *unit;
+	const struct vt_unitconf
+	    *conf; /* NULL: there is none, because a job's record outlasts its unit */
+	const char *text;
+	FILE *out;
+};
+
 typedef int work_fn(const struct job_errand *e);
 
 /* The unit's disk or its mount may hang, and other errands must not wait for that. */
-static enum exit_code in_child(const struct job_errand *e, work_fn *work, int limit_ms)
+static enum exit_code in_child(struct errand_task *t, work_fn *work, int limit_ms)
 {
-	fflush(e->out);
+	struct job_errand e = {.unit = t->request->unit, .text = t->request->text, .out = t->out};
+	if (e.unit[0] && vt_unitconf_load(&t->conf, t->self->unit_dir, e.unit, NULL) == 0)
+		e.conf = &t->conf;
+	fflush(t->out);
 	pid_t pid = vt_child_fork();
 	if (pid == 0) {
-		int rc = work(e);
-		fflush(e->out);
+		int rc = work(&e);
+		fflush(t->out);
 		_exit(-rc);
 	}
 	int error = vt_child_finish(pid, limit_ms);
 	if (error == 0)
 		return EX_DONE;
-	fprintf(e->out, "the record of its job cannot be used: %s\n", strerror(ABS(error)));
+	fprintf(t->out, "the record of its job cannot be used: %s\n", strerror(ABS(error)));
 	return EX_FAILED;
 }
 
@@ -45,9 +56,10 @@ static int show_record(const struct job_errand *e)
 	return 0;
 }
 
-enum exit_code errand_show_record(const struct job_errand *e)
+/* Prints the unit's record, or nothing. */
+enum exit_code errand_show_record(struct errand_task *t)
 {
-	return in_child(e, show_record, READ_MS);
+	return in_child(t, show_record, READ_MS);
 }
 
 static int keep_record(const struct job_errand *e)
@@ -58,9 +70,10 @@ static int keep_record(const struct job_errand *e)
 	return job_record_write(&record, e->unit, NULL);
 }
 
-enum exit_code errand_keep_record(const struct job_errand *e)
+/* The text is the record of a job that each host keeps by itself. */
+enum exit_code errand_keep_record(struct errand_task *t)
 {
-	return in_child(e, keep_record, CHANGE_MS);
+	return in_child(t, keep_record, CHANGE_MS);
 }
 
 static int drop_record(const struct job_errand *e)
@@ -72,9 +85,10 @@ static int drop_record(const struct job_errand *e)
 	return job_record_remove(record.job.phase, e->unit, e->conf ? e->conf->directory : NULL);
 }
 
-enum exit_code errand_drop_record(const struct job_errand *e)
+/* The text is a record, which goes with all that belongs to it. */
+enum exit_code errand_drop_record(struct errand_task *t)
 {
-	return in_child(e, drop_record, CHANGE_MS);
+	return in_child(t, drop_record, CHANGE_MS);
 }
 
 static int stay_off(const struct job_errand *e)
@@ -93,15 +107,17 @@ static int stay_off(const struct job_errand *e)
 	return job_record_write(&record, e->unit, e->conf->directory);
 }
 
-enum exit_code errand_stay_off(const struct job_errand *e)
+/* Keeps an interrupted job from starting the VM, because a person has stopped that. */
+enum exit_code errand_stay_off(struct errand_task *t)
 {
-	vt_job_note_stop(e->unit);
-	return in_child(e, stay_off, CHANGE_MS);
+	vt_job_note_stop(t->request->unit);
+	return in_child(t, stay_off, CHANGE_MS);
 }
 
-enum exit_code errand_show_last_job(const struct job_errand *e)
+/* Prints when the unit's last job has begun on this host, and whether it still runs. */
+enum exit_code errand_show_last_job(struct errand_task *t)
 {
-	const struct vt_job job = vt_job_last_run(e->unit).job;
-	fprintf(e->out, "%" PRId64 " %d %s\n", job.began, job.runs, vt_jobs[job.kind].name);
+	const struct vt_job job = vt_job_last_run(t->request->unit).job;
+	fprintf(t->out, "%" PRId64 " %d %s\n", job.began, job.runs, vt_jobs[job.kind].name);
 	return EX_DONE;
 }

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-#include "commands/errands/site.h"
-
+/* The errands by which one host brings the other's settings, records and libvirt up to date. */
 #include <glib.h>
 #include <libvirt/virterror.h>
 
@@ -8,6 +7,7 @@
 #include "base/paths.h"
 #include "base/text/shell.h"
 #include "cluster/errand/secret.h"
+#include "commands/errands/internal.h"
 #include "commands/settings/files.h"
 #include "vm/definition/genid.h"
 #include "vm/running/secrets.h"
@@ -15,68 +15,69 @@
 
 #define UNREADABLE "the request cannot be decrypted"
 
-static enum exit_code refuse(FILE *out, const char *why)
-{
-	fprintf(out, "%s\n", why);
-	return EX_FAILED;
-}
-
-enum exit_code errand_exchange_settings(const char *text, FILE *out)
+/* Merges the other host's settings, and prints this host's. Both are encrypted. */
+enum exit_code errand_exchange_settings(struct errand_task *t)
 {
 	struct vt_fail fail = {.text = UNREADABLE};
-	g_autofree char *theirs = errand_decrypt(VT_AUTHKEY, text);
+	g_autofree char *theirs = errand_decrypt(VT_AUTHKEY, t->request->text);
 	g_autofree char *own = NULL;
 	if (theirs)
 		own = settings_merge(theirs, &fail);
 	if (!own)
-		return refuse(out, fail.text);
+		return errand_answer(t, EX_FAILED, fail.text);
 	g_autofree char *encrypted = errand_encrypt(VT_AUTHKEY, own);
 	if (!encrypted)
-		return refuse(out, "the answer cannot be encrypted");
-	fputs(encrypted, out);
+		return errand_answer(t, EX_FAILED, "the answer cannot be encrypted");
+	fputs(encrypted, t->out);
 	return EX_DONE;
 }
 
-enum exit_code errand_define_secrets(const char *text, FILE *out)
+/* Defines libvirt's secrets of a backup, which are encrypted. */
+enum exit_code errand_define_secrets(struct errand_task *t)
 {
 	struct vt_fail fail = {.text = UNREADABLE};
-	g_autofree char *secrets = errand_decrypt(VT_AUTHKEY, text);
+	g_autofree char *secrets = errand_decrypt(VT_AUTHKEY, t->request->text);
 	if (!secrets || vm_secrets_import(secrets, &fail) < 0)
-		return refuse(out, fail.text);
+		return errand_answer(t, EX_FAILED, fail.text);
 	return EX_DONE;
 }
 
-enum exit_code errand_show_secrets(const struct vt_unitconf *unit, FILE *out)
+/* Prints libvirt's secrets of the unit's VM, encrypted. */
+enum exit_code errand_show_secrets(struct errand_task *t)
 {
 	const struct def_secret *lacking;
 	g_autofree char *xml = NULL;
-	g_file_get_contents(VT_WORD("%s/%s.xml", unit->directory, unit->domain), &xml, NULL, NULL);
+	g_file_get_contents(VT_WORD("%s/%s.xml", t->conf.directory, t->conf.domain), &xml, NULL,
+			    NULL);
 	DEF_AUTO struct def_vm def = def_read(xml);
 	g_autofree char *secrets = vm_secrets_export(&def, &lacking);
 	g_autofree char *encrypted = errand_encrypt(VT_AUTHKEY, secrets);
 	if (!def.valid || lacking || !encrypted)
-		return refuse(out, "not all of the VM's secrets can be read");
-	fputs(encrypted, out);
+		return errand_answer(t, EX_FAILED, "not all of the VM's secrets can be read");
+	fputs(encrypted, t->out);
 	return EX_DONE;
 }
 
-enum exit_code errand_exchange_rolls(const char *text, FILE *out)
+/* Keeps the newer roll of restic's points, and prints it. */
+enum exit_code errand_exchange_rolls(struct errand_task *t)
 {
-	int rc = backup_roll_merge(text);
+	int rc = backup_roll_merge(t->request->text);
 	if (rc < 0)
-		return refuse(out, g_strerror(-rc));
+		return errand_answer(t, EX_FAILED, g_strerror(-rc));
 	g_autofree char *own = backup_roll_text();
-	fputs(own, out);
+	fputs(own, t->out);
 	return EX_DONE;
 }
 
-enum exit_code errand_renew_genid(const struct vt_unitconf *unit, FILE *out)
+/* Gives the unit's VM a new generation id for its next start, if it has one, and says so. */
+enum exit_code errand_renew_genid(struct errand_task *t)
 {
 	virConnectPtr conn = vm_libvirt_open(VT_LIBVIRT_URI);
 	if (!conn)
-		return refuse(out, "  a generation id of the VM is not renewed: libvirt does not "
-				   "answer");
-	virDomainPtr dom = virDomainLookupByName(conn, unit->domain), defined = NULL;
+		return errand_answer(t, EX_FAILED,
+				     "  a generation id of the VM is not renewed: libvirt does not "
+				     "answer");
+	virDomainPtr dom = virDomainLookupByName(conn, t->conf.domain), defined = NULL;
 	g_autofree char *xml = NULL;
 	g_autofree char *renewed = NULL;
 	if (dom)
@@ -86,11 +87,11 @@ enum exit_code errand_renew_genid(const struct vt_unitconf *unit, FILE *out)
 	if (renewed)
 		defined = virDomainDefineXML(conn, renewed);
 	if (defined)
-		fprintf(out,
+		fprintf(t->out,
 			"  the VM has a new generation id; for its guest to see that, run `%s`\n",
-			VT_SHELL("vmtwin", "restart", unit->name));
+			VT_SHELL("vmtwin", "restart", t->conf.name));
 	else if (renewed)
-		fprintf(out, "  the VM's generation id is not renewed: %s\n",
+		fprintf(t->out, "  the VM's generation id is not renewed: %s\n",
 			virGetLastErrorMessage());
 	if (defined)
 		virDomainFree(defined);
