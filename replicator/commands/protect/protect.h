@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * vmtwin protect, which turns libvirt's VMs into mirrored units of the cluster. protect_command.c
- * chooses the VMs and their units' names, and protect.c protects one VM.
+ * chooses the VMs and their units' names, protect_plan.c checks one VM, and protect.c protects it.
  */
 #ifndef VMTWIN_COMMANDS_PROTECT_PROTECT_H
 #define VMTWIN_COMMANDS_PROTECT_PROTECT_H
@@ -48,6 +48,13 @@ enum exit_code protect_one(struct protect *p);
  * false if the other host is not known.
  */
 bool protect_find_hosts(struct protect *p);
+/*
+ * Writes the new unit's file, definition and network steps to p, and prints every obstacle. Returns
+ * an exit code.
+ */
+enum exit_code protect_plan(struct protect *p);
+/* Takes the network steps of the plan, or only prints them in a dry run. Returns an exit code. */
+enum exit_code protect_start_networks(struct protect *p);
 /* Returns the options for adopt_vm() that correspond to p. They point to p's strings. */
 struct adopt_options protect_adopt_options(const struct protect *p);
 /* Returns true if this host has a unit file of that name. */
