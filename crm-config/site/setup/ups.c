@@ -2,6 +2,8 @@
 /* `vmtwin setup --ups`: has the UPS's software shut the whole site down. */
 #include "crm-config/site/host/ups.h"
 
+#include <glib.h>
+#include <stdlib.h>
 #include <sys/stat.h>
 
 #include "base/os/replace.h"
@@ -17,27 +19,27 @@ static int rewrite(struct setup *s, const struct host_ups_file *f)
 		return 0;
 	if (!f->mode && stat(f->path, &st) != 0)
 		return setup_fail(s, "cannot read %s: %s", f->path, strerror(errno));
-	int rc =
-	    vt_write_file(f->path, (struct vt_new_file){f->text, strlen(f->text),
-							.mode = st.st_mode & 07777, .owner = &st});
+	g_autofree char *real = realpath(f->path, NULL); /* a link stays one */
+	int rc = vt_write_file(real ? real : f->path,
+			       (struct vt_new_file){f->text, strlen(f->text),
+						    .mode = st.st_mode & 07777, .owner = &st});
 	if (rc < 0)
 		return setup_fail(s, "cannot write %s: %s", f->path, strerror(-rc));
+	s->changed = true;
 	return 0;
 }
 
 static int connect_ups(struct setup *s, const struct host_ups *ups)
 {
-	if (ups->has_own_script)
-		return setup_fail(s,
-				  "%s is a script of yours; end it with this line: "
-				  "/usr/sbin/" HOST_UPS_COMMAND " && exit 99",
-				  ups->file[0].path);
-	if (s->options.dry_run || !ups->program)
-		return 0;
-	if (rewrite(s, &ups->file[1]) < 0 || rewrite(s, &ups->file[0]) < 0)
-		return -EIO;
-	s->changed = true;
-	return setup_run(s, NULL, SYSTEMCTL("try-restart", ups->service));
+	if (ups->program && !s->options.dry_run) {
+		if (rewrite(s, &ups->file[1]) < 0 ||
+		    (!ups->by_hand && rewrite(s, &ups->file[0]) < 0) ||
+		    setup_run(s, NULL, SYSTEMCTL("try-restart", ups->service)) < 0)
+			return -EIO;
+	}
+	if (ups->by_hand)
+		return setup_fail(s, "%s %s", ups->file[0].path, ups->by_hand);
+	return 0;
 }
 
 static int connect_here(struct setup *s, bool *found)

@@ -105,7 +105,7 @@ static const struct errand_row {
     {"setup-open", for_setup, SITE, true},
     {"setup-lock", for_setup, SITE, true},
     {"setup-uuids", for_setup, SITE, false},
-    {"setup-ups", for_setup, SITE, true},
+    {"setup-ups", for_setup, HOST, true},
     {"begin", begin, WORDS, true},
     {"follow", follow, HOST, false},
     {"interrupt", interrupt, HOST, false},

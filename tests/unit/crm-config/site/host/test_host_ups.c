@@ -36,9 +36,32 @@ static void apcupsd_only_gets_more_time(void **state)
 	assert_null(host_ups_give_time("MINUTES 20\n"));
 }
 
+static void a_persons_command_is_recognised(void **state)
+{
+	(void)state;
+	assert_false(host_ups_has_own_command("MONITOR ups\n"));
+	assert_false(host_ups_has_own_command("SHUTDOWNCMD \"/sbin/shutdown -h +0\"\r\n"));
+	assert_false(host_ups_has_own_command("SHUTDOWNCMD /srv/stop-nas\nSHUTDOWNCMD halt\n"));
+	assert_false(host_ups_has_own_command("SHUTDOWNCMD \"/srv/stop-nas; vmtwin shutdown\"\n"));
+	assert_true(host_ups_has_own_command("SHUTDOWNCMD halt\nSHUTDOWNCMD /srv/stop-nas\n"));
+	assert_true(host_ups_has_own_command("SHUTDOWNCMD \"systemctl stop nas; poweroff\"\n"));
+	assert_true(host_ups_has_own_command("SHUTDOWNCMD \"/usr/local/bin/shutdown-all\"\n"));
+}
+
+static void a_script_must_not_exit_first(void **state)
+{
+	(void)state;
+	assert_true(
+	    host_ups_script_reaches_vmtwin("if a; then\n\texit\nfi\nvmtwin shutdown\nexit\n"));
+	assert_false(host_ups_script_reaches_vmtwin("echo bye\nexit 0\nvmtwin shutdown\n"));
+	assert_false(host_ups_script_reaches_vmtwin("# vmtwin shutdown\n"));
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {cmocka_unit_test(the_last_command_of_nut_counts),
-					   cmocka_unit_test(apcupsd_only_gets_more_time)};
+					   cmocka_unit_test(apcupsd_only_gets_more_time),
+					   cmocka_unit_test(a_persons_command_is_recognised),
+					   cmocka_unit_test(a_script_must_not_exit_first)};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }
