@@ -136,6 +136,20 @@ static int with_line(char text[VT_CONF_FILE_MAX], const char *address, struct vt
 	return before;
 }
 
+/* The file is read anew, because somebody may have changed it during a slow test. */
+static int append(const char *address, struct vt_fail *fail)
+{
+	char text[VT_CONF_FILE_MAX];
+	struct vt_alertconf conf;
+	if (with_line(text, address, &conf, fail) < 0)
+		return fail->code;
+	int rc =
+	    vt_write_file(VT_ALERT_CONF, (struct vt_new_file){text, strlen(text), .mode = 0600});
+	if (rc < 0)
+		return vt_fail(fail, rc, "cannot write " VT_ALERT_CONF ": %s", strerror(-rc));
+	return 0;
+}
+
 static int share(const char *step)
 {
 	return vt_run_to(ARGV(VMTWIN, "share", step), SHARE_MS, STDOUT_FILENO, STDERR_FILENO);
@@ -161,11 +175,8 @@ static enum exit_code add(const struct vt_command *cmd, const char *address)
 	} else {
 		for (int i = 0; i < before; i++) /* as the other host will */
 			try_target(cmd, &conf, &conf.target[i], test_message());
-		int rc = vt_write_file(VT_ALERT_CONF,
-				       (struct vt_new_file){text, strlen(text), .mode = 0600});
-		if (rc < 0)
-			return vt_error(EX_FAILED, "cannot write " VT_ALERT_CONF ": %s",
-					strerror(-rc));
+		if (append(address, &fail) < 0)
+			return vt_error(EX_FAILED, "%s; nothing was changed", fail.text);
 	}
 	if (share("after-alert") != EX_DONE)
 		return vt_error(EX_FAILED,
