@@ -36,6 +36,7 @@ struct vt_key {
 	/* The value that replaces the default with `timing = fast`, or 0 if none does. */
 	uint32_t fast;
 	bool of_site;	 /* the key may be in the site's file too */
+	bool of_order;	 /* it has a meaning only together with start_after */
 	bool of_network; /* its value is right only in the network for which it was chosen */
 	/* The key is written even if it has its default value. */
 	bool always_written;

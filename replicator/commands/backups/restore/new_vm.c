@@ -175,8 +175,8 @@ static int add_if_portable(void *changes, unsigned line, const char *name, const
 {
 	const struct vt_key *key = vt_unit_key(name);
 	(void)line, (void)fail;
-	if (key && !key->of_site && !key->fast && !key->names && !key->of_network &&
-	    key->effect != VT_KEY_FIXED)
+	if (key && !key->of_site && !key->fast && !key->names && !key->of_order &&
+	    !key->of_network && key->effect != VT_KEY_FIXED)
 		g_string_append_printf(changes, "%s=%s\n", name, value);
 	return 0;
 }
@@ -217,6 +217,10 @@ static enum exit_code protect(struct making *m, struct protect *p)
 		job_print(m->job,
 			  "has its old settings, apart from those that name a host, a network or "
 			  "another VM; all of them are in %s",
+			  settings);
+	else if (portable)
+		job_print(m->job,
+			  "its old settings are in %s; `vmtwin set` takes them, or says why not",
 			  settings);
 	p->settings = NULL;
 	if (r->as)
