@@ -85,7 +85,7 @@ export function backupCard(unit) {
 	const { good, damaged, failed, overdue, configured_since: configured } = unit.backups ?? {};
 	if (!configured && !good && !damaged && !failed)
 		return null;
-	const none = damaged ? "None is left: the repository is damaged" : "None yet";
+	const none = damaged ? `None is left: ${damaged.text ?? "the repository is damaged"}` : "None yet";
 	return card("Backups",
 		h("dl", {},
 			h("dt", {}, "Last good one"), h("dd", {}, good ? `${date(good.time)} (${ago(good)})` : none, overdue && " ", overdue && badge("orange", "Overdue")),

@@ -25,6 +25,7 @@ fetching_is_slow() { # HOST
 
 use_engine borg
 back_up
+leftover=incomplete-${point%-*}-20200101T010000Z
 check "Ctrl-C ends the question" ends_at_ctrl_c
 
 need "a slow repository" fetching_is_slow host2
@@ -34,8 +35,13 @@ need "the backup is being restored" wait_for 60 test -e "$world/fetching"
 job host1 backup --delete "$point" --yes >"$world/delete.said" 2>&1 &
 delete=$!
 wait_for 40 eval "! kill -0 $delete 2>/dev/null"
+need "a backup that pruning would delete" by_hand host2 "borg create ::$leftover /etc/hostname"
+need "the VM is saved meanwhile" job host2 backup vm1
+check "nothing is pruned" says 0 "$leftover" by_hand host2 "borg list --short"
 touch "$world/go-on"
 wait $restore
 code=$?
 wait $delete
 check "its deletion waits or is refused, so the restore succeeds" eval '[ $code = 0 ] || ! cat "$world"/{delete,restore}.said'
+need "the VM is saved again" job host2 backup vm1
+check "pruning goes on" lacks "$leftover" by_hand host2 "borg list --short"

@@ -26,3 +26,4 @@ need "a new pair has no settings" on_both rm -rf /etc/vmtwin/backup.conf /etc/vm
 check "who forgets --existing is told of it" says 1 --existing job host1 backup --init --borg "$repository"
 check "a mistyped password is not blamed on files that do not exist" \
 	lacks 'tried.password|address in /etc/vmtwin/backup.conf' with_line . with_password host1 wrong backup --init --existing --borg "$repository"
+check "a share that is not mounted does not pass for one" says 1 'host2 cannot use the repository' job host1 backup --init --restic /srv/unmounted/vms

@@ -2,6 +2,7 @@
 #include "backup/repository/conf.h"
 
 #include <errno.h>
+#include <glib.h>
 #include <fnmatch.h>
 #include <limits.h>
 #include <stdlib.h>
@@ -75,6 +76,10 @@ static int read_target(void *reader, const char *key, const char *value)
 			       key,
 			       c->engine == BACKUP_BORG ? "ssh://vms@nas/./repository"
 							: "sftp:vms@nas:repository");
+	/* Such a password would not be found and hidden in the engine's messages. */
+	if (c->engine != BACKUP_COMMAND &&
+	    g_regex_match_simple("://[^/]*[ \t][^/]*@", value, G_REGEX_RAW, 0))
+		return vt_fail(&p->why, -EINVAL, "write a blank in the login of %s as %%20", key);
 	snprintf(c->target, sizeof c->target, "%s", value);
 	snprintf(shown, sizeof shown, "%.*s",
 		 (int)strcspn(value, c->engine == BACKUP_COMMAND ? " \t" : ""), value);

@@ -283,14 +283,18 @@ static int advise(const struct backup_conf *conf, const char *host, enum problem
 			       "there is no free space in the repository; make room, or lower "
 			       "'keep' in " VT_BACKUP_CONF);
 	case PASSWORD:
+		if (conf->is_draft)
+			return vt_fail(f, -EIO,
+				       "the password does not open %s; check the program, the "
+				       "address and the password",
+				       conf->shown);
 		return vt_fail(f, -EIO,
 			       "the password in %s on %s does not open it; check the program and "
 			       "the address in " VT_BACKUP_CONF
 			       ", and then the password. Keep a copy before you change it",
 			       conf->password_file, host);
 	case NOT_EMPTY:
-		return vt_fail(f, -EIO,
-			       "%s has other files; name a new folder below it in " VT_BACKUP_CONF,
+		return vt_fail(f, -EIO, "%s has other files; name a new folder below it",
 			       conf->shown);
 	case NO_KEY:
 		return vt_fail(f, -EIO,
@@ -331,9 +335,9 @@ static int advise(const struct backup_conf *conf, const char *host, enum problem
 			       host, conf->shown, home);
 	case EXISTS:
 		return vt_fail(f, -EIO,
-			       "there is one already; to use it, write its password into %s, with "
-			       "mode 600",
-			       conf->password_file);
+			       "there is one already; to use it, run `vmtwin backup --init "
+			       "--existing --%s ADDRESS`, which asks for its password",
+			       backup_engine_names[conf->engine]);
 	case NO_FILE:
 		return vt_fail(f, -ENOENT, "the backup has no such file");
 	case LOCKED:

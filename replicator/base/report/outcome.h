@@ -18,8 +18,9 @@
  * Each kind of outcome in this table is stored, sent to the other host, shown in JSON, and deleted
  * with its unit. The columns are the kind, its file's suffix, its key in JSON, and the kind whose
  * next outcome ends it (VT_OUTCOMES: none). VT_DAMAGED_BACKUP says that the last good backup cannot
- * be restored, nor any other. A read-back concerns the repository, so all units have the same one.
- * So does a roll call, which has a text while backups are missing.
+ * be restored, nor any other; it has a text if the cause is not damage. A read-back concerns the
+ * repository, so all units have the same one. So does a roll call, which has a text while backups
+ * are missing.
  */
 #define VT_OUTCOME_TABLE(ROW)                                                          \
 	ROW(VT_GOOD_BACKUP, "backup", "good", VT_DAMAGED_BACKUP)                       \

@@ -15,7 +15,8 @@
 
 static const char *const prefixes[] = {[CLAIM_OF_COMMAND] = "vmtwin-hold/",
 				       [CLAIM_OF_STEP] = "vmtwin-step/",
-				       [CLAIM_OF_BACKUP] = "vmtwin-backup/"};
+				       [CLAIM_OF_BACKUP] = "vmtwin-backup/",
+				       [CLAIM_OF_READER] = "vmtwin-reader/"};
 
 void claim_name(char out[CLAIM_NAME_MAX], enum claim_kind kind, const char *unit, uint32_t number,
 		const char *holder)
@@ -119,11 +120,22 @@ bool claim_has_backup(const char *holder)
 	return errand_groups(on_backup, &a) == 0 && a.joined;
 }
 
-void claim_mark_step(struct errand_group *step, const char *unit, const char *what)
+static void mark(struct errand_group *group, enum claim_kind kind, const char *unit,
+		 const char *what)
 {
 	char name[CLAIM_NAME_MAX];
-	claim_name(name, CLAIM_OF_STEP, unit, (uint32_t)vt_random_u64(), what);
-	errand_group_join_named(step, name, NULL);
+	claim_name(name, kind, unit, (uint32_t)vt_random_u64(), what);
+	errand_group_join_named(group, name, NULL);
+}
+
+void claim_mark_step(struct errand_group *step, const char *unit, const char *what)
+{
+	mark(step, CLAIM_OF_STEP, unit, what);
+}
+
+void claim_mark_reader(struct errand_group *reader, const char *what)
+{
+	mark(reader, CLAIM_OF_READER, "", what);
 }
 
 int claim_find(enum claim_kind kind, const char *unit, char holder[CLAIM_NAME_MAX])

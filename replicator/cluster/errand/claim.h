@@ -38,8 +38,11 @@ void claim_mark_step(struct errand_group *step, const char *unit, const char *wh
 int claim_take_backup(struct errand_group *claim, const char *holder, struct vt_fail *fail);
 /* Returns true if this holder certainly still has the backup claim; false also on errors. */
 bool claim_has_backup(const char *holder);
+/* Marks the repository as being read by the job `what`, in the same way as a step marks its unit.
+ */
+void claim_mark_reader(struct errand_group *reader, const char *what);
 
-enum claim_kind { CLAIM_OF_COMMAND, CLAIM_OF_STEP, CLAIM_OF_BACKUP };
+enum claim_kind { CLAIM_OF_COMMAND, CLAIM_OF_STEP, CLAIM_OF_BACKUP, CLAIM_OF_READER };
 /*
  * Looks for a claim of the given kind that conflicts with a claim of the unit. Returns 1 and copies
  * its holder to `holder` if there is one, 0 if there is none, or a negative errno.

@@ -55,11 +55,16 @@ static enum exit_code failed(const struct backup *b, const char *why)
 	return vt_error(EX_FAILED, "%s: no backup was made: %s", b->job.subject, why);
 }
 
-/* A damaged repository is not pruned: `keep` would delete whole backups and retain damaged ones. */
+/*
+ * A damaged repository is not pruned: `keep` would delete whole backups and retain damaged ones.
+ * Nor is one that is being read, since the engine would move data from under the reader.
+ */
 static bool may_prune(const struct backup *b)
 {
+	char reader[CLAIM_NAME_MAX];
 	return backup_prunes(&b->repository.conf) && b->reading.damage <= VT_DAMAGE_HEALED &&
-	       !b->repository.unopened && !b->misses_points;
+	       !b->repository.unopened && !b->misses_points &&
+	       claim_find(CLAIM_OF_READER, "", reader) != 1;
 }
 
 /* Tries to remove the cause of `error`. Returns true if a second attempt may succeed. */
@@ -272,14 +277,16 @@ enum exit_code backup_command(const struct vt_call *call)
 				"these arguments do not go together; see `vmtwin backup --help`");
 	if (vt_given(call, "probe"))
 		return probe(&b.repository);
+	b.unit_count = vt_unit_files(VT_UNIT_DIR, &b.units);
 	if (init || declines)
 		return backup_set_up(&b, call);
 	if (backup_conf_load(&b.repository.conf, VT_BACKUP_CONF, &fail) < 0) {
+		if (b.if_due && fail.code == -ENOENT && b.repository.conf.declined)
+			return EX_DONE;
 		if (job_is_relayed() && fail.code != -ENOENT)
 			return vt_error(EX_FAILED, "on the other host: %s", fail.text);
 		return vt_error(EX_FAILED, "%s", fail.text);
 	}
-	b.unit_count = vt_unit_files(VT_UNIT_DIR, &b.units);
 	if (list) {
 		backup_print_known_damage(&b);
 		return backup_print_list(&b.repository, call->unit, vt_given(call, "json"));

@@ -48,6 +48,8 @@ static inline long backup_took_s(const struct backup *b)
  * Returns 0, or a negative errno with `fail` set: -EBUSY if the wait has timed out.
  */
 int backup_take_turn(struct backup *b, const char *unit, struct vt_fail *fail);
+/* ask_for_name() during a turn. Ctrl-C at the question ends the command. */
+enum exit_code backup_confirm(const char *kind, const char *name, bool yes);
 /* Gives up the turn, and restores the default handling of signals. */
 void backup_end_turn(struct backup *b);
 /*
@@ -74,6 +76,11 @@ void backup_record(const struct backup *b, const char *unit, enum vt_outcome_kin
 		   struct vt_outcome outcome);
 /* Returns the moment of the unit's last good backup, or 0 if none is recorded or left. */
 time_t backup_last_good(const char *unit);
+/*
+ * Makes each unit's newest whole point its last good backup, or records that none is left. `why`
+ * is the reason for that, or "" for damage.
+ */
+void backup_correct_last_good(struct backup *b, const char *why);
 /* Returns true if the last attempt to read the repository back has failed. */
 bool backup_is_unchecked(const struct backup *b);
 /*

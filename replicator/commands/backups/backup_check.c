@@ -100,8 +100,7 @@ struct vt_outcome backup_outcome_of(const struct backup_point *point)
 	return outcome;
 }
 
-/* Makes the unit's newest whole backup its last good one, or records that none is left. */
-static void correct_last_good(struct backup *b, const char *unit)
+static void correct_last_good(struct backup *b, const char *unit, const char *why)
 {
 	const struct backup_vm vm = backup_vm_of(unit);
 	time_t recorded = backup_last_good(unit), now = time(NULL);
@@ -109,20 +108,26 @@ static void correct_last_good(struct backup *b, const char *unit)
 	const struct backup_point *whole = find_last_whole(b, &vm, MAX(recorded, now));
 	if ((whole ? whole->moment : 0) == recorded)
 		return;
+	struct vt_outcome none = {.time = recorded};
+	g_strlcpy(none.text, why, sizeof none.text);
 	if (whole)
 		backup_record(b, unit, VT_GOOD_BACKUP, backup_outcome_of(whole));
 	else
-		backup_record(b, unit, VT_DAMAGED_BACKUP, (struct vt_outcome){.time = recorded});
+		backup_record(b, unit, VT_DAMAGED_BACKUP, none);
+}
+
+void backup_correct_last_good(struct backup *b, const char *why)
+{
+	for (int i = 0; i < b->unit_count; i++)
+		correct_last_good(b, b->units[i], why);
 }
 
 static void record_reading(struct backup *b)
 {
 	enum vt_damage before = backup_newest_outcome(b, VT_READ_BACK).damage;
 	backup_record_for_all(b, VT_READ_BACK, &b->reading);
-	if (MAX(before, b->reading.damage) <= VT_DAMAGE_HEALED)
-		return;
-	for (int i = 0; i < b->unit_count; i++)
-		correct_last_good(b, b->units[i]);
+	if (MAX(before, b->reading.damage) > VT_DAMAGE_HEALED)
+		backup_correct_last_good(b, "");
 }
 
 static bool report(struct backup *b, int rc, const struct vt_fail *fail)
@@ -272,8 +277,7 @@ enum exit_code backup_list_and_delete(struct backup *b, const char *what, bool y
 	else
 		code = backup_delete_named(b, what, yes);
 	if (code == EX_DONE && list(b, &fail) == 0 && backup_reassess(b))
-		for (int i = 0; i < b->unit_count; i++)
-			correct_last_good(b, b->units[i]);
+		backup_correct_last_good(b, "the last one was deleted");
 	end_check(b, code);
 	return code;
 }

@@ -2,7 +2,6 @@
 /* `vmtwin backup --delete`: deletes the backups that a person names. */
 #include "backup/repository/roll.h"
 #include "commands/backups/backup.h"
-#include "commands/job/ask.h"
 
 #define UUID_SHOWN 8 /* characters in the list */
 
@@ -20,7 +19,7 @@ static enum exit_code give_up_missing(struct backup *b, bool yes)
 		return EX_DONE;
 	}
 	puts("The next pruning would free the data of the missing backups for good.");
-	if (ask_for_name("repository", b->repository.conf.shown, yes) != EX_DONE)
+	if (backup_confirm("repository", b->repository.conf.shown, yes) != EX_DONE)
 		return EX_FAILED;
 	if (backup_check_may_continue(b, false, &fail) < 0 ||
 	    backup_roll_strike(&b->repository, NULL, &fail) < 0)
@@ -44,6 +43,20 @@ static const char *print_named(const struct backup_points *points, const char *w
 	return unit;
 }
 
+/* Returns true if the named backups are all that the unit's present VM has. */
+static bool leaves_none(const struct backup_points *points, const char *what, const char *unit)
+{
+	const struct backup_vm vm = backup_vm_of(unit);
+	size_t named = 0, others = 0;
+	for (const struct backup_point *p = points->point; p < points->point + points->count; p++) {
+		if (!vm.uuid[0] || !p->good || !backup_is_of(p, &vm))
+			continue;
+		named += is_named(p, what);
+		others += !is_named(p, what);
+	}
+	return named > 0 && others == 0;
+}
+
 enum exit_code backup_delete_named(struct backup *b, const char *what, bool yes)
 {
 	struct vt_fail fail = {0};
@@ -56,8 +69,16 @@ enum exit_code backup_delete_named(struct backup *b, const char *what, bool yes)
 				"no backup has the name or the UUID '%s'; see `vmtwin backup "
 				"--list`; nothing was changed",
 				what);
-	if (ask_confirmation(unit, yes) != EX_DONE)
+	if (leaves_none(&r->points, what, unit))
+		printf("%s still exists, and would have no backup left.\n", unit);
+	if (backup_confirm("unit", unit, yes) != EX_DONE)
 		return EX_FAILED;
+	char reader[CLAIM_NAME_MAX];
+	if (claim_find(CLAIM_OF_READER, "", reader) == 1)
+		return vt_error(EX_FAILED,
+				"%s is reading the repository; wait until it has ended; nothing "
+				"was changed",
+				reader);
 	for (size_t i = 0; i < r->points.count; i++) {
 		const struct backup_point *p = &r->points.point[i];
 		if (!is_named(p, what))

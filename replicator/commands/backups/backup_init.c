@@ -55,9 +55,13 @@ static int open_existing(struct backup_repository *r, const char *password, stru
 	return rc;
 }
 
-static int store(const char *conf, const char *password, struct vt_fail *fail)
+/* The file is read anew, because somebody may have changed it while the engine ran. */
+static int store(const struct wish *wish, const char *password, struct vt_fail *fail)
 {
+	char conf[VT_CONF_FILE_MAX];
 	int lock = settings_lock(fail), rc = MIN(lock, 0);
+	if (rc == 0)
+		rc = edit(wish, conf, fail);
 	if (rc == 0 && password)
 		rc = settings_replace(SETTINGS_PASSWORD, password, fail);
 	if (rc == 0)
@@ -90,7 +94,7 @@ static int change(struct backup_repository *r, const struct wish *wish, struct v
 	}
 	if (rc < 0)
 		return rc;
-	return store(text, password, fail);
+	return store(wish, password, fail);
 }
 
 static void print_result(const struct backup_conf *conf, const struct wish *wish)
@@ -110,6 +114,19 @@ static void print_result(const struct backup_conf *conf, const struct wish *wish
 		       conf->shown, conf->password_file);
 }
 
+/* Where a share is not mounted, the engine has made the repository on this host's own disk. */
+static enum exit_code try_from_other_host(struct job *job)
+{
+	printf("trying the repository from %s\n", job->other);
+	if (job_relay(job, job->other, ARGV("backup", "--list")) == EX_DONE)
+		return EX_DONE;
+	return vt_error(EX_FAILED,
+			"%s cannot use the repository. If it should be on a share, make sure with "
+			"`findmnt` that BOTH hosts have mounted that. `vmtwin check` tries it "
+			"again",
+			job->other);
+}
+
 static enum exit_code set_up(struct backup *b, const struct wish *wish)
 {
 	struct vt_fail fail = {0};
@@ -121,9 +138,12 @@ static enum exit_code set_up(struct backup *b, const struct wish *wish)
 								 : "no repository was made",
 				fail.text);
 	print_result(&b->repository.conf, wish);
-	if (share_after_change(&b->job, SETTINGS_OF_BACKUPS) == SHARE_REFUSED)
-		return EX_FAILED;
-	return EX_DONE;
+	if (!wish->declines && backup_conf_load(&b->repository.conf, VT_BACKUP_CONF, &fail) == 0)
+		backup_correct_last_good(b, "the site has another repository now");
+	enum share_result shared = share_after_change(&b->job, SETTINGS_OF_BACKUPS);
+	if (shared == SHARE_DONE && !wish->declines)
+		return try_from_other_host(&b->job);
+	return shared == SHARE_REFUSED ? EX_FAILED : EX_DONE;
 }
 
 enum exit_code backup_set_up(struct backup *b, const struct vt_call *call)

@@ -9,7 +9,6 @@
 #include "backup/repository/repair.h"
 #include "backup/repository/rescue.h"
 #include "commands/backups/backup.h"
-#include "commands/job/ask.h"
 
 #define NOT_REPAIRED "the repository was not repaired: "
 
@@ -44,7 +43,7 @@ static enum exit_code confirm(const struct backup_repository *r,
 			      const struct backup_consent *consent)
 {
 	struct vt_fail fail = {0};
-	if (ask_for_name("repository", r->conf.shown, consent->yes) != EX_DONE)
+	if (backup_confirm("repository", r->conf.shown, consent->yes) != EX_DONE)
 		return EX_FAILED;
 	/* The turn may have ended while the person was thinking. */
 	if (r->tick && r->tick->on_tick(r->tick->ctx, &fail) < 0)

@@ -10,6 +10,7 @@
 
 #include "base/report/task.h"
 #include "commands/backups/backup.h"
+#include "commands/job/ask.h"
 
 #define TURN_MS (24L * 3600 * 1000)
 /* A host that has lost its turn stops its engine within this time. */
@@ -121,6 +122,15 @@ int backup_take_turn(struct backup *b, const char *name, struct vt_fail *fail)
 		on_signals(on_signal);
 	b->began_ns = vt_boottime_ns();
 	return rc;
+}
+
+enum exit_code backup_confirm(const char *kind, const char *name, bool yes)
+{
+	backup_flush_cache();
+	on_signals(SIG_DFL);
+	enum exit_code code = ask_for_name(kind, name, yes);
+	on_signals(on_signal);
+	return code;
 }
 
 void backup_end_turn(struct backup *b)

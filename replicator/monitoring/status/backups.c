@@ -171,6 +171,8 @@ static void print_backup(FILE *out, const struct status_backups *b, int64_t now)
 		print_time(out, good_time, now);
 		if (b->last[VT_GOOD_BACKUP].text[0])
 			fprintf(out, ", but PARTIAL: %s", b->last[VT_GOOD_BACKUP].text);
+	} else if (damaged && damaged->text[0]) {
+		fprintf(out, "no good one is left: %s", damaged->text);
 	} else {
 		fputs(damaged ? "DAMAGED, no good one is left" : "no good one yet", out);
 	}

@@ -26,11 +26,14 @@ static enum exit_code choose_point(struct restore *r)
 {
 	struct vt_fail fail = {0};
 	int rc = backup_conf_load(&r->backups.conf, VT_BACKUP_CONF, &fail);
+	if (rc == -ENOENT && r->backups.conf.declined)
+		return job_fail(r->job, "%s", fail.text);
 	if (rc == -ENOENT || (rc == 0 && r->backups.conf.engine == BACKUP_COMMAND))
 		return job_fail(r->job,
 				VT_BACKUP_CONF
-				" on %s names no repository; enter it there, or give a directory "
-				"with the backup's files with --from",
+				" on %s names no repository; run `vmtwin backup --init --existing "
+				"--borg ADDRESS`, or give a directory with the backup's files with "
+				"--from",
 				r->job->self);
 	if (rc == 0)
 		rc = backup_find(&r->backups, r->unit, r->point_name, &r->point, &fail);
@@ -146,7 +149,10 @@ static enum exit_code get(struct restore *r, const char *into)
 				    whole ? into : VT_WORD("%s/" BACKUP_FILES, into)));
 	}
 	r->backups.tick = &(struct backup_tick){show, &f};
+	struct errand_group reader = {.cpg = NULL};
+	claim_mark_reader(&reader, VT_WORD("the restore of %s", r->unit));
 	int rc = backup_fetch(&r->backups, &r->point, into, &fail);
+	errand_group_leave(&reader);
 	r->backups.tick = NULL;
 	job_bar_end(&f.bar);
 	if (rc < 0)

@@ -76,6 +76,7 @@ static void mistakes_are_named(void **state)
 {
 	static const char *const cases[][2] = {
 	    {"# nothing", "f names no repository"},
+	    {"restic = rest:https://me:a b@nas/", "write a blank in the login of restic as %20"},
 	    {"borg =", "f:1: borg must be"},
 	    {"borg = vms", "f:1: borg must be"},
 	    {"command = save", "f:1: command must"},
