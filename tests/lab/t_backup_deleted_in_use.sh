@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-# shellcheck shell=bash disable=SC2016,SC2154 # sourced by run after lib/test.sh
+# shellcheck shell=bash disable=SC2016,SC2034,SC2154 # sourced by run after lib/test.sh
 # Guest: sector
 # A backup is deleted by somebody who changes their mind, and while a colleague restores it.
 
@@ -10,7 +10,7 @@
 ends_at_ctrl_c() {
 	: >"$world/said"
 	{
-		wait_for 60 grep -q 'to continue' "$world/said" && printf '\003' && wait_for 15 test -e "$world/ended" || touch "$world/deaf"
+		{ wait_for 60 grep -q 'to continue' "$world/said" && printf '\003' && wait_for 15 test -e "$world/ended"; } || touch "$world/deaf"
 		echo no
 	} | {
 		on host1 env SHELL=/bin/bash timeout 120 script -qec "exec vmtwin backup --delete $point" /dev/null >"$world/said" 2>&1

@@ -13,8 +13,9 @@ job() { on "$1" timeout 300 vmtwin "${@:2}" </dev/null; } # HOST WORD...
 append() { on "$1" bash -c 'echo "$2" >>"$1" && sync -f "$1"' - "$2" "$3"; } # HOST FILE LINE
 has() { wait_for 60 on "$1" grep -qxF -- "$3" "$2"; } # HOST FILE LINE
 is_equal() { are_equal "$(quiet_on host1 cat "$1")" "$(quiet_on host2 cat "$1")"; } # FILE
+# A host that boots before it is fenced would be switched off again.
 comes_back() { # HOST
-	lab boot "$lab_name" "$1" && becomes_green 200 &&
+	wait_for 90 shows "$second" "$second +ALONE" && lab boot "$lab_name" "$1" && becomes_green 200 &&
 		on "$1" bash -c 'setsid /usr/libexec/vmtwin/vmtwin-watch >>/var/log/vmtwin-watch.out 2>&1 </dev/null &'
 }
 

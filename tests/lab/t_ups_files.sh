@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-# shellcheck shell=bash disable=SC2016,SC2154 # sourced by run after lib/test.sh
+# shellcheck shell=bash disable=SC2016,SC2034,SC2154 # sourced by run after lib/test.sh
 # Guest: sector
 # `vmtwin setup --ups` meets a pair that was made by hand, and apcupsd as people have it. What it says is then true.
 

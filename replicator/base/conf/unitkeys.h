@@ -75,7 +75,8 @@ VM_KEY("restarts", restarts, WORDS, NOW, VT_KEY_NUMBER(1, 1000), .preset = "2")
 VM_KEY("restart_window", restart_window, CIB_TIME, NOW, .read = MODEL(read_window), .preset = "24h")
 VM_KEY("start_after", conf.start_after, LIST, AT_START, .read = MODEL(check_start_after),
        .choices = {"none"}, .names = VT_KEY_NAMES_UNITS)
-VM_KEY("start_delay", start_delay_s, SECONDS, NOW, VT_KEY_NUMBER(0, 600), .preset = "0", .of_order = true)
+VM_KEY("start_delay", start_delay_s, SECONDS, NOW, VT_KEY_NUMBER(0, 600), .preset = "0",
+       .of_order = true)
 VM_KEY("start_tries", start_tries, WORDS, NOW, VT_KEY_NUMBER(1, 60), .preset = "5")
 VM_KEY("start_interval", start_interval_s, SECONDS, NOW, VT_KEY_NUMBER(1, 300), .preset = "5")
 VM_KEY("stop_tries", stop_tries, WORDS, NOW, VT_KEY_NUMBER(1, 60))
