@@ -23,7 +23,7 @@ prepare_backups() { # HOST
 
 [ "$(vm_host)" = host1 ] || need "the VM moves to host1" type_line host1 "vmtwin move vm1 host1"
 need "PRIM and SECOND green" becomes_green 300
-need "host1 has borg and a share" prepare_backups host1
+for host in host1 host2; do need "$host has borg and a share" prepare_backups $host; done
 need "and a repository" type_line host1 "vmtwin backup --init --borg $repository"
 check "host2 has its password" are_equal "$(on host1 cat /etc/vmtwin/backup.password)" "$(on host2 cat /etc/vmtwin/backup.password)"
 need "host2 alone gets an address for alerts" host host2 "echo 'alert = /usr/bin/logger -t sent' >>/etc/vmtwin/alert.conf"
