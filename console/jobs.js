@@ -22,7 +22,7 @@ export function changed() {
 
 /** @param {Job} job @param {string} name */
 async function download(job, name) {
-	/** @type {Uint8Array} */
+	/** @type {Uint8Array<ArrayBuffer>} */
 	const content = await cockpit.spawn([VMTWIN, ...job.argv], { superuser: "require", err: "message", binary: true });
 	// The link belongs to Cockpit's outer page. In a frame, Firefox takes it for a navigation, which that page's policy forbids.
 	const link = window.parent.document.createElement("a");
