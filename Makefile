@@ -17,8 +17,12 @@ system_includes = $(patsubst -I%,-isystem %,$(shell pkg-config --cflags $(1) 2>/
 WARN := -Wall -Wextra -Wshadow -Wstrict-prototypes -Wmissing-prototypes -Wpointer-arith \
 	-Wwrite-strings -Wvla -Wformat=2 -Wundef -Wimplicit-fallthrough -Wnull-dereference
 SANITIZE := -fsanitize=address,undefined -fno-sanitize-recover=all -fno-omit-frame-pointer
-SOURCE_FLAGS := -std=gnu11 -D_GNU_SOURCE -D_FILE_OFFSET_BITS=64 -DFUSE_USE_VERSION=312 -Ireplicator -I. $(call system_includes,$(PKGS))
-COMPILE_FLAGS := $(SOURCE_FLAGS) -O2 -g $(WARN) $(if $(SAN),-Og -g1 $(SANITIZE),-D_FORTIFY_SOURCE=2 -fstack-protector-strong -fPIE)
+# C23, under the name that Debian 12's compiler knows too: the packages are built with nothing but their release of Debian.
+STANDARD := -std=gnu2x
+# Since release 15, GCC leaves padding and the rest of a union unset. Messages and the model's states are sent and compared as bytes.
+ZERO_PADDING := $(shell $(CC) -fzero-init-padding-bits=all -fsyntax-only -xc /dev/null 2>/dev/null && echo -fzero-init-padding-bits=all)
+SOURCE_FLAGS := $(STANDARD) -D_GNU_SOURCE -D_FILE_OFFSET_BITS=64 -DFUSE_USE_VERSION=312 -Ireplicator -I. $(call system_includes,$(PKGS))
+COMPILE_FLAGS := $(SOURCE_FLAGS) $(ZERO_PADDING) -O2 -g $(WARN) $(if $(SAN),-Og -g1 $(SANITIZE),-D_FORTIFY_SOURCE=2 -fstack-protector-strong -fPIE)
 HARDEN_LINK := -pie -Wl,-z,relro,-z,now
 # A program loads only the libraries that it calls.
 LINK_FLAGS := $(if $(SAN),$(SANITIZE),$(HARDEN_LINK)) -Wl,--as-needed $(shell pkg-config --libs $(PKGS) 2>/dev/null)
@@ -219,7 +223,7 @@ OCF_NEEDS := $(BUILD)/vmtwin $(BUILD)/ra/mirror $(BUILD)/ra/vm $(BUILD)/fence_vm
 ocf-needs: $(OCF_NEEDS)
 $(BUILD)/tests/slow-shutdown.so: ocf-tester/slow-shutdown.c
 	@mkdir -p $(@D)
-	$(Q)$(CC) -std=gnu11 -O2 $(WARN) -D_GNU_SOURCE -shared -fPIC -o $@ $< -ldl
+	$(Q)$(CC) $(STANDARD) -O2 $(WARN) -D_GNU_SOURCE -shared -fPIC -o $@ $< -ldl
 check-ocf: $(OCF_NEEDS)
 	ocf-tester/run $(abspath $(BUILD)) agents
 .PHONY: soak-ocf
@@ -330,7 +334,7 @@ $(eval $(call other_version,worker-link,replicator/mirror/worker,FRAME_VERSION))
 $(eval $(call other_version,vmtwind-group,replicator/cluster/master,GROUP_VERSION))
 $(LAB_TOOLS)/%.so: tests/lab/%.c
 	@mkdir -p $(@D)
-	$(Q)$(CC) -std=gnu11 -O2 $(WARN) -D_GNU_SOURCE -shared -fPIC -o $@ $< -ldl
+	$(Q)$(CC) $(STANDARD) -O2 $(WARN) -D_GNU_SOURCE -shared -fPIC -o $@ $< -ldl
 lab-tools: $(LAB_TOOLS)/worker-core $(LAB_TOOLS)/worker-link $(LAB_TOOLS)/vmtwind-group $(LAB_TOOLS)/clockshift.so $(LAB_TOOLS)/softdog.so $(LAB_TOOLS)/step.so
 # With default times: the 50 random rounds take as long as all the rest, so they run beside it.
 soak-isolation: lab-tree guest lab-tools
@@ -361,7 +365,7 @@ soak-drbd: lab-tree guest $(BUILD)/vmtwin-config
 NODE_TOOLS := $(BUILD)/npm/installed
 $(NODE_TOOLS): tests/console/package.json tests/console/package-lock.json
 	@mkdir -p $(@D) && cp $^ $(@D)
-	@cd $(@D) && npm ci --ignore-scripts --no-audit --no-fund --loglevel=error
+	@cd $(@D) && npm ci --engine-strict --ignore-scripts --no-audit --no-fund --loglevel=error
 	@touch $@
 
 # ---- two machines with systemd and packages (tests/machines) -------------------------------------------
@@ -450,6 +454,8 @@ $(BUILD)/lint/%.tidy: %.c .clang-tidy $(BUILD)/flags/TIDY_FLAGS
 	@touch $@
 
 lint-warnings: build-unit
+	@release=$$($(CC) -dumpversion); (($${release%%.*} >= 16)) || \
+		{ echo "FAILED lint needs the warnings of GCC 16, but $(CC) has release $$release: put GCC 16 first in PATH, and run make clean"; exit 1; }
 	@failed=0; for said in $$(find $(BUILD)/obj -name '*.said' -size +0); do \
 		source=$${said#$(BUILD)/obj/}; source=$${source%.o.said}.c; [ ! -e $$source ] || \
 		{ echo "FAILED the compiler warns of $$source:"; cat $$said; failed=1; }; done; exit $$failed

@@ -72,7 +72,7 @@ void fence_ask_fence(const char *node, const char *action, uint64_t id, int time
 		     struct fence_answer *a)
 {
 	struct vt_kv request, reply;
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	long rc = 0;
 	*a = (struct fence_answer){.state = FENCE_BROKEN};
 	vt_kv_init(&request);
@@ -100,7 +100,7 @@ static void copy(char *out, size_t cap, const struct vt_kv *reply, const char *k
 void fence_ask_ready(int timeout_ms, struct fence_ready *r)
 {
 	struct vt_kv request, reply;
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	long rc = 0;
 	*r = (struct fence_ready){.answered = false};
 	vt_kv_init(&request);
@@ -127,7 +127,7 @@ void fence_ask_ready(int timeout_ms, struct fence_ready *r)
 enum fence_power fence_ask_status(const char *node, int timeout_ms, char *text, size_t cap)
 {
 	struct vt_kv request, reply;
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	long rc = 0;
 	vt_kv_init(&request);
 	vt_kv_add(&request, "cmd", "fence-status");

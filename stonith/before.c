@@ -89,7 +89,7 @@ static int await_host(const struct fence_options *o)
 		 end_ns = vt_boottime_in_ms(FENCE_WAIT_TIMEOUT_S * 1000);
 	int answer_ms = answer_ms_of(o->before);
 	uint64_t device_ns = vt_boottime_in_ms(answer_ms), daemon_ns = vt_boottime_in_ms(ANSWER_MS);
-	struct probe probe = {0};
+	struct probe probe = {};
 	struct fence_answer a;
 	do {
 		fence_ask_fence(fence_options_node(o), "power", id, ANSWER_MS, &a);

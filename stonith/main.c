@@ -81,7 +81,7 @@ static int act(const struct fence_options *o)
 static int run(int argc, char **argv)
 {
 	struct fence_options o;
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	fence_options_init(&o);
 	int rc;
 	if (argc > 1)

@@ -324,7 +324,7 @@ int fence_options_stdin(struct fence_options *o, const char *input, size_t size,
 
 static int unknown(const char *word, size_t len, struct vt_fail *fail)
 {
-	const char *known[NAMES] = {0};
+	const char *known[NAMES] = {};
 	char name[64];
 	size_t count = 0;
 	snprintf(name, sizeof name, "%.*s", (int)(len < sizeof name ? len : sizeof name - 1), word);

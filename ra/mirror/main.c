@@ -218,9 +218,8 @@ static enum ocf_code mirror_validate(struct ocf_run *run)
 }
 
 /* vmtwind sets scores by itself; there is nothing to reload. */
-static enum ocf_code mirror_nothing(struct ocf_run *run)
+static enum ocf_code mirror_nothing(struct ocf_run *)
 {
-	(void)run;
 	return OCF_SUCCESS;
 }
 

@@ -67,7 +67,7 @@ static enum ocf_code run_stop(struct ocf_run *run)
 	vt_moving_take_restart_request(vm.unit);
 	if (vt_moving_age_s(vm.unit) >= 0)
 		vm_end_move(&vm);
-	vt_conditions_save(&(struct vt_conditions){0}, vm.unit);
+	vt_conditions_save(&(struct vt_conditions){}, vm.unit);
 	return vm_stop(&vm);
 }
 

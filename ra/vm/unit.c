@@ -19,14 +19,12 @@
 /* ---- the unit's file ------------------------------------------------------------------------- */
 
 /* Accepts the two keys even if they are mistyped. */
-static int take_pair(void *ctx, unsigned line, const char *key, const char *value,
-		     struct vt_fail *fail)
+static int take_pair(void *ctx, [[maybe_unused]] unsigned line, const char *key, const char *value,
+		     struct vt_fail *)
 {
 	static const char *const keys[] = {"domain", "directory"};
 	struct vm_unit *out = ctx;
 	const char *near = vt_nearest(key, keys, 2);
-	(void)line;
-	(void)fail;
 	if (near == keys[0] && !out->domain[0] && strlen(value) < sizeof out->domain &&
 	    !strchr(value, '/'))
 		snprintf(out->domain, sizeof out->domain, "%s", value);

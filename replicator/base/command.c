@@ -224,7 +224,7 @@ static int read_arguments(struct vt_call *call, const char *see, struct vt_fail 
 
 static int unknown_command(const struct vt_program *program, const char *word, struct vt_fail *fail)
 {
-	const char *names[COMMANDS_MAX] = {0};
+	const char *names[COMMANDS_MAX] = {};
 	size_t count = 0;
 	for (size_t i = 0; i < program->count && count < COMMANDS_MAX; i++)
 		if (program->commands[i]->summary)
@@ -240,7 +240,7 @@ int vt_call_read(struct vt_call *call, const struct vt_program *program, int arg
 		 struct vt_fail *fail)
 {
 	char see[128];
-	*call = (struct vt_call){0};
+	*call = (struct vt_call){};
 	if (argc < 1)
 		return vt_fail(fail, -EINVAL, "no command was given; see %s --help", program->name);
 	call->cmd = find_command(program, argv[0]);
@@ -318,7 +318,7 @@ static enum exit_code pass_on(const struct vt_command *cmd, char **argv)
 enum exit_code vt_command_run(int argc, char **argv)
 {
 	struct vt_call call;
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	vt_call_read(&call, running, argc - 1, argv + 1, &fail);
 	const struct vt_command *cmd = current = call.cmd;
 	if (!cmd) {

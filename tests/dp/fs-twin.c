@@ -407,9 +407,8 @@ static bool begin(struct side *s)
 
 static volatile sig_atomic_t enough; /* ended from outside: says how far it came */
 
-static void end(int signal_number)
+static void end([[maybe_unused]] int signal_number)
 {
-	(void)signal_number;
 	enough = 1;
 }
 

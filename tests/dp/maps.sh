@@ -16,7 +16,7 @@ resync() { must sync a maps && must wait synced 60 && must policy a frozen && mu
 
 build_twin() {
 	TWIN=$WORK/fs-twin
-	[ -x "$TWIN" ] || ${CC:-cc} -std=gnu11 -O2 -D_GNU_SOURCE -D_FILE_OFFSET_BITS=64 -o "$TWIN" tests/dp/fs-twin.c || fail "fs-twin can't be built"
+	[ -x "$TWIN" ] || ${CC:-cc} -std=gnu2x -O2 -D_GNU_SOURCE -D_FILE_OFFSET_BITS=64 -o "$TWIN" tests/dp/fs-twin.c || fail "fs-twin can't be built"
 }
 
 # Random operations of every kind: while the link breaks, while a is alone, and during the resync. Many of them name everything, by a

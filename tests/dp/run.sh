@@ -476,7 +476,7 @@ few_descriptors() { # WHEN
 # OPS operations, of which SEED decides which, on the mount and on a plain directory: both give the same answers.
 test_like_a_plain_directory() {
 	local twin=$WORK/fs-twin
-	${CC:-cc} -std=gnu11 -O2 -D_GNU_SOURCE -D_FILE_OFFSET_BITS=64 -o "$twin" tests/dp/fs-twin.c || fail "fs-twin can't be built" || return
+	${CC:-cc} -std=gnu2x -O2 -D_GNU_SOURCE -D_FILE_OFFSET_BITS=64 -o "$twin" tests/dp/fs-twin.c || fail "fs-twin can't be built" || return
 	mkdir -p "$WORK/plain"
 	pair_start && pair_up || return
 	"$twin" "$MA" "$WORK/plain" "${SEED:-1}" "${OPS:-$(short_or_long 30000 200000)}" >"$WORK/twin" || fail "seed ${SEED:-1}: $(cat "$WORK/twin")" || return

@@ -11,7 +11,7 @@
 static void as_conf(const char *text)
 {
 	struct vt_alertconf conf = {.targets = 0};
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	if (vt_alertconf_parse(&conf, text, "fuzz", &fail) < 0)
 		require(fail.text[0] && conf.targets == 0);
 	require(conf.targets <= VT_TARGETS_MAX);

@@ -63,7 +63,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 	}
 	check_ids(text);
 	require(!output_reports_endless_retries(text) || output_reports_unreadable(text));
-	require(output_explain_failure(&conf, "host1", "it", text, &(struct vt_fail){0}) < 0);
+	require(output_explain_failure(&conf, "host1", "it", text, &(struct vt_fail){}) < 0);
 	free(text);
 	return 0;
 }

@@ -18,7 +18,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 					   .commands = commands,
 					   .count = sizeof commands / sizeof commands[0]};
 	struct vt_call call;
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	if (size == 0)
 		return 0;
 	char *argv[WORDS_MAX + 1] = {(char *)commands[data[0] % program.count]->name};

@@ -61,9 +61,8 @@ static void read_capabilities(const char *text)
 	require(!strstr(facts.machines, "  "));
 }
 
-static bool has_devices(void *ctx, const char *network)
+static bool has_devices(void *, const char *network)
 {
-	(void)ctx;
 	return network[0] == 'f';
 }
 

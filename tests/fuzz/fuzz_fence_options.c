@@ -30,7 +30,7 @@ static void check(const struct fence_options *o, int rc, const struct vt_fail *f
 static void as_lines(const char *text, size_t size)
 {
 	struct fence_options o, twice;
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	fence_options_init(&o);
 	int rc = fence_options_stdin(&o, text, size, &fail);
 	check(&o, rc, &fail);
@@ -49,7 +49,7 @@ static void as_words(const char *text, size_t size)
 {
 	const char *words[WORDS_MAX + 1] = {NULL};
 	struct fence_options o;
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	int count = 0;
 	for (const char *p = text; p < text + size && count < WORDS_MAX; p += strlen(p) + 1)
 		words[count++] = p;

@@ -31,7 +31,7 @@ static void read_names(const uint8_t *data, size_t size)
 
 static void blank(const uint8_t *data, size_t size)
 {
-	uint8_t head[VT_IMAGE_SECTOR] = {0};
+	uint8_t head[VT_IMAGE_SECTOR] = {};
 	struct vt_image image;
 	memcpy(head, data, size < sizeof head ? size : sizeof head);
 	vt_image_blank(head);
@@ -41,7 +41,7 @@ static void blank(const uint8_t *data, size_t size)
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
-	uint8_t head[VT_IMAGE_HEAD] = {0};
+	uint8_t head[VT_IMAGE_HEAD] = {};
 	struct vt_image image;
 	memcpy(head, data, size < sizeof head ? size : sizeof head);
 	require(!vt_image_parse(head, &image) ||

@@ -54,7 +54,7 @@ static void check(const uint8_t *bytes, size_t size)
 /* What can be read is written as the same bytes. */
 static void check_blocks(const uint8_t *data, size_t size)
 {
-	uint8_t in[SECTOR_SIZE] = {0}, out[SECTOR_SIZE];
+	uint8_t in[SECTOR_SIZE] = {}, out[SECTOR_SIZE];
 	struct activity_block block;
 	struct activity_head head;
 	memcpy(in, data, size < SECTOR_ROOM ? size : SECTOR_ROOM);

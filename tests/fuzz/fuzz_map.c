@@ -33,7 +33,7 @@ static void check(const uint8_t *bytes, size_t size)
 {
 	static uint8_t again[(BLOCKS + 1) * MAPBLOCK_SIZE];
 	struct store_map *map, *copy;
-	struct found found = {0};
+	struct found found = {};
 	uint8_t block[MAPBLOCK_SIZE];
 	uint64_t offset;
 	if (size > sizeof again || store_map_load(&map, bytes, size, 0, NULL) < 0)

@@ -24,9 +24,8 @@ int gnutls_record_set_state(gnutls_session_t s, unsigned read, const unsigned ch
 	(void)s, (void)read, (void)seq;
 	return 0;
 }
-gnutls_cipher_algorithm_t gnutls_cipher_get(gnutls_session_t s)
+gnutls_cipher_algorithm_t gnutls_cipher_get([[maybe_unused]] gnutls_session_t s)
 {
-	(void)s;
 	return GNUTLS_CIPHER_AES_128_GCM;
 }
 int tls_cipher_begin(struct tls_cipher *c, gnutls_cipher_algorithm_t algorithm,
@@ -35,13 +34,11 @@ int tls_cipher_begin(struct tls_cipher *c, gnutls_cipher_algorithm_t algorithm,
 	(void)c, (void)algorithm, (void)key;
 	return 0;
 }
-void tls_cipher_end(struct tls_cipher *c)
+void tls_cipher_end(struct tls_cipher *)
 {
-	(void)c;
 }
-bool tls_cipher_has_key(const struct tls_cipher *c)
+bool tls_cipher_has_key(const struct tls_cipher *)
 {
-	(void)c;
 	return true;
 }
 int tls_cipher_seal(const struct tls_cipher *c, const uint8_t nonce[TLS_NONCE], uint8_t *record,

@@ -7,7 +7,7 @@
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
 	struct vt_unitconf conf;
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	char *text = text_of(data, size);
 	if (vt_unitconf_parse_site(&conf, text, "fuzz", NULL) == 0)
 		require(strcmp(conf.hosts[0], conf.hosts[1]) != 0 && !conf.directory[0]);

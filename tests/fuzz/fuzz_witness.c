@@ -8,7 +8,7 @@
 static void the_file(const char *text)
 {
 	struct vt_hostconf host;
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	int rc = vt_hostconf_parse(&host, text, "fuzz", &fail);
 	struct vt_witness_conf conf = host.witness;
 	if (rc != 0) {

@@ -125,7 +125,7 @@ static void add_boot(struct judge *j, const char *id)
 	struct boot *list = more(j->list, (j->boots + 1) * sizeof(*list));
 
 	j->list = list;
-	list[j->boots] = (struct boot){0};
+	list[j->boots] = (struct boot){};
 	sscanf(id, "%8s", list[j->boots].tag);
 	if (sscanf(id, BARE_TAG " %8s", list[j->boots].heartbeat_id) != 1)
 		memcpy(list[j->boots].heartbeat_id, list[j->boots].tag, sizeof(list->tag));

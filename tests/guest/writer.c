@@ -184,7 +184,7 @@ static void find_newest(struct writer *w)
  */
 static uint64_t window_start(struct writer *w, struct rec_place *before)
 {
-	struct rec_place end = {0}, place = {0}, previous = {0};
+	struct rec_place end = {}, place = {}, previous = {};
 	uint64_t limit = w->newest + REC_MAX_BATCH;
 	uint64_t n;
 

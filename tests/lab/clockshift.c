@@ -67,10 +67,9 @@ int clock_gettime(clockid_t id, struct timespec *ts)
 	return 0;
 }
 
-int gettimeofday(struct timeval *restrict tv, void *restrict zone)
+int gettimeofday(struct timeval *restrict tv, [[maybe_unused]] void *restrict zone)
 {
 	struct timespec ts;
-	(void)zone;
 	clock_gettime(CLOCK_REALTIME, &ts);
 	*tv = (struct timeval){.tv_sec = ts.tv_sec, .tv_usec = ts.tv_nsec / 1000};
 	return 0;

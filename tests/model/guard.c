@@ -37,7 +37,7 @@ void m_guard_tell(struct m_host *me)
 	if (!m_vm_guarded || (g->orphaned && me->core.role != CORE_PRIMARY))
 		return;
 	if (g->orphaned) /* the agent has ended the old guest before the promotion */
-		*g = (struct m_guard){0};
+		*g = (struct m_guard){};
 	struct core_permit permit = permit_of(g), next = core_permit_of(&me->core);
 	core_permit_replace(&permit, &next);
 	if (me->core.role == CORE_SECONDARY)
@@ -56,7 +56,7 @@ void m_guard_orphan(struct m_host *me)
 	enforce(g, &permit);
 	g->orphaned = true;
 	if (!g->has_guest)
-		*g = (struct m_guard){0};
+		*g = (struct m_guard){};
 }
 
 void m_guard_prove(struct m_host *me)

@@ -174,7 +174,7 @@ int main(int argc, char **argv)
 		scope[n++] = find(argv[i], strlen(argv[i]));
 	for (unsigned i = 0; n < 64 && optind == argc && i < m_scopes_n; i++)
 		scope[n++] = &m_scopes[i];
-	unsigned count[3] = {0};
+	unsigned count[3] = {};
 	run_all(scope, n, &o, jobs, count);
 	printf("%u passed, %u failed, %u skipped\n", count[PASSED], count[FAILED], count[SKIPPED]);
 	return count[FAILED] ? 1 : 0;

@@ -246,7 +246,7 @@ void m_power_off(struct m_world *w, unsigned h, bool keep)
 	me->s.master = 0;
 	me->s.lease = 0;
 	m_end_worker(w, h, false);
-	me->s.guard = (struct m_guard){0};
+	me->s.guard = (struct m_guard){};
 	m_lose_cache(w, h, keep);
 	if (w->env.ring_up && was_in_group)
 		tell_group(w, 1 - h, master, CORE_LEFT_NODEDOWN);

@@ -120,7 +120,7 @@ static void check_mark(struct world *w, unsigned h, const struct core_durable *d
 static struct cells missing_at(const struct world *w, unsigned h)
 {
 	const struct host *me = &w->host[h];
-	struct cells missing = {0};
+	struct cells missing = {};
 	for (unsigned i = 0; i < WORDS; i++)
 		missing.bit[i] = w->acked_by[h].bit[i] & w->host[1 - h].lead.bit[i] &
 				 ~(me->cache.bit[i] | me->unwritten.bit[i]);
@@ -187,7 +187,7 @@ void sim_tail_marked(struct world *w, unsigned h, const struct core_durable *dur
 void sim_unflushed_left(struct world *w, unsigned source)
 {
 	struct host *from = &w->host[source];
-	struct cells gone = {0};
+	struct cells gone = {};
 	if (!sim_disk_ahead(from))
 		return;
 	for (unsigned i = 0; i < WORDS; i++)

@@ -171,7 +171,7 @@ void world_start_master(struct world *w, unsigned h)
 	sim_say(w, h, "master starts", "");
 	me->master = true;
 	me->master_id = (uint64_t)(h + 1) << 32 | ++w->serial;
-	me->seen = (struct core_seen){0}; /* it begins to look now */
+	me->seen = (struct core_seen){}; /* it begins to look now */
 	me->quorate_ns = 0;
 	look_again(w, h);
 	sim_attach(w, h);

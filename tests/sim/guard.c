@@ -34,7 +34,7 @@ void sim_guard_tell(struct world *w, unsigned h)
 	if (g->orphaned && core->role != CORE_PRIMARY)
 		return;
 	if (g->orphaned) /* the agent has ended the old guest before the promotion */
-		*g = (struct sim_guard){0};
+		*g = (struct sim_guard){};
 	struct core_permit next = core_permit_of(core);
 	core_permit_replace(&g->permit, &next);
 	if (core->lease_end_ns > sim_clock(w, h) + 2 * PROOF_GAP_MS * VT_NS_PER_MS)

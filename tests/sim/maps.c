@@ -43,7 +43,7 @@ bool sim_maps_open(struct world *w, unsigned h, const struct core_durable *disk)
 	me->from_log = log || (file && me->map_file.from_log);
 	me->map = log ? me->log_file.named : me->map_file.map;
 	me->has_map = file || log;
-	me->stages = (struct sim_stages){0};
+	me->stages = (struct sim_stages){};
 	if (file)
 		me->stages.head = me->map_file.stage;
 	me->stages.forgets = me->stages.head.crashed;
@@ -65,7 +65,7 @@ void sim_maps_record(struct world *w, unsigned h, const struct core_durable *nex
 	if (next->map_base == me->disk.map_base)
 		return;
 	if (next->map_base == 0 || next->standing == CORE_PAIRED || !me->has_map)
-		me->stages = (struct sim_stages){0};
+		me->stages = (struct sim_stages){};
 	if (next->map_base == 0) {
 		me->has_map = false;
 		me->log_id = 0;
@@ -73,7 +73,7 @@ void sim_maps_record(struct world *w, unsigned h, const struct core_durable *nex
 	}
 	if (next->standing == CORE_PAIRED) {
 		me->has_map = true;
-		me->map = me->named = (struct cells){0};
+		me->map = me->named = (struct cells){};
 		sim_log_begin(w, h, next->map_base);
 		return;
 	}
@@ -91,7 +91,7 @@ void sim_maps_record(struct world *w, unsigned h, const struct core_durable *nex
 void sim_maps_write(struct world *w, unsigned h, unsigned n)
 {
 	struct host *me = &w->host[h];
-	struct cells one = {0};
+	struct cells one = {};
 	sim_add(&one, n);
 	if (me->policy != CORE_POLICY_PAIR || me->disk.standing == CORE_SOLO)
 		name(me, &one);
@@ -107,7 +107,7 @@ static void add_writes(struct cells *to, const struct request *r, unsigned count
 
 struct cells sim_unanswered(const struct host *me)
 {
-	struct cells cells = {0};
+	struct cells cells = {};
 	add_writes(&cells, me->req, me->req_count);
 	return cells;
 }

@@ -50,7 +50,7 @@ static bool look_at_disk(const struct world *w, const struct sim_old_disk *d, st
 	v->disk = &d->disk;
 	v->note.id = counts ? d->log.id : 0;
 	v->note.from_log = log || d->map.from_log;
-	v->stage = file ? d->map.stage : (struct core_stage_note){0};
+	v->stage = file ? d->map.stage : (struct core_stage_note){};
 	v->log = d->log.named;
 	v->named = log ? d->log.named : d->map.map;
 	v->has = v->or_has = d->store;

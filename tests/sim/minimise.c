@@ -68,7 +68,7 @@ static bool make_smaller(const struct sim_setup *setup, struct sim_ops *ops, con
 
 int sim_minimise(const struct sim_setup *setup)
 {
-	struct sim_ops ops = {0};
+	struct sim_ops ops = {};
 	char what[256] = "";
 	const char *wrong = sim_live(&world, setup, &ops, NULL, NULL);
 	if (wrong)

@@ -64,9 +64,8 @@ static bool deliver_one(struct world *w)
 	}
 }
 
-static bool deliver(struct world *w, unsigned h, uint32_t n)
+static bool deliver(struct world *w, [[maybe_unused]] unsigned h, uint32_t n)
 {
-	(void)h;
 	while (n-- > 0 && !w->violation)
 		deliver_one(w);
 	return true;

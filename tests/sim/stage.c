@@ -41,13 +41,13 @@ static void record(struct world *w, unsigned h, uint64_t id)
 {
 	struct host *me = &w->host[h];
 	me->durable = me->cache; /* a flush of the stream is a barrier */
-	me->landed = (struct cells){0};
+	me->landed = (struct cells){};
 	if (!me->has_map)
 		return;
 	me->stages = (struct sim_stages){.head = {.id = id, .crashed = true},
 					 .receives = true,
 					 .received[1] = me->stages.received[0]};
-	me->map = (struct cells){0};
+	me->map = (struct cells){};
 	me->from_log = false;
 	sim_maps_write_file(me, me->disk.map_base, me->disk.map_base);
 }

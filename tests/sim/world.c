@@ -118,7 +118,7 @@ void world_power_off(struct world *w, unsigned h)
 		return;
 	sim_say(w, h, "power off", "");
 	sim_end_worker(w, h);
-	me->guard = (struct sim_guard){0};
+	me->guard = (struct sim_guard){};
 	me->powered = me->master = me->stale = false;
 	me->held_count = 0;
 	me->view_member = false;

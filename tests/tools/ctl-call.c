@@ -23,7 +23,7 @@ static void print(const struct vt_kv *kv)
 int main(int argc, char **argv)
 {
 	static struct vt_kv request, reply;
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	int timeout_ms = 20000, at = 1;
 	if (argc == 4 && strcmp(argv[1], "--worker") == 0) {
 		if (worker_ask(argv[2], argv[3], timeout_ms, &reply, &fail) == 0)

@@ -56,15 +56,12 @@ static void on_request(void *ctx, struct vt_ipcs_conn *conn, const struct vt_kv 
 	vt_ipcs_reply(conn, &reply);
 }
 
-static void on_closed(void *ctx, struct vt_ipcs_conn *conn)
+static void on_closed(void *, struct vt_ipcs_conn *)
 {
-	(void)ctx;
-	(void)conn;
 }
 
-static int32_t on_signal(int32_t signal_number, void *data)
+static int32_t on_signal([[maybe_unused]] int32_t signal_number, void *data)
 {
-	(void)signal_number;
 	qb_loop_stop(data);
 	return 0;
 }
@@ -73,7 +70,7 @@ int main(int argc, char **argv)
 {
 	static const struct vt_ipcs_ops ops = {.request = on_request, .closed = on_closed};
 	struct vt_ipcs *ipcs;
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	qb_loop_signal_handle handle;
 	if (argc != 2) {
 		fprintf(stderr, "usage: ctl-replay DIR\n");

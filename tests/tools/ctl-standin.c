@@ -395,10 +395,8 @@ static void on_request(void *ctx, struct vt_ipcs_conn *conn, const struct vt_kv 
 	answer(conn, &reply, handle(s, cmd ? cmd : "", unit ? unit : "", &reply), NULL);
 }
 
-static void on_closed(void *ctx, struct vt_ipcs_conn *conn)
+static void on_closed(void *, struct vt_ipcs_conn *)
 {
-	(void)ctx;
-	(void)conn;
 }
 
 int main(int argc, char **argv)

@@ -210,9 +210,8 @@ static void on_up(void *ctx)
 	happened(p, W_UP);
 }
 
-static void on_down(void *ctx, const char *text)
+static void on_down(void *ctx, [[maybe_unused]] const char *text)
 {
-	(void)text;
 	went_down(ctx);
 }
 
@@ -274,9 +273,8 @@ static const char *do_policy(struct node *n, const char *arg)
 	return "no such policy";
 }
 
-static void nothing(void *ctx)
+static void nothing(void *)
 {
-	(void)ctx;
 }
 
 static void log_begun(void *ctx)
@@ -436,16 +434,14 @@ static bool do_verify(struct node *n, const char *how, const char *dir, const ch
 	return true;
 }
 
-static bool is_fit(void *ctx)
+static bool is_fit(void *)
 {
-	(void)ctx;
 	return true;
 }
 
-static void take_view(struct ring_op *op, int fd, bool more)
+static void take_view(struct ring_op *op, int fd, [[maybe_unused]] bool more)
 {
 	struct node *n = (struct node *)((char *)op - offsetof(struct node, view_op));
-	(void)more;
 	if (fd >= 0)
 		views_add(n->path, fd, is_fit, NULL);
 	struct io_uring_sqe *sqe = ring_sqe(n->pair->ring);
@@ -546,10 +542,9 @@ static void next_line(struct pair *p)
 	}
 }
 
-static void input_done(struct ring_op *op, int res, bool more)
+static void input_done(struct ring_op *op, int res, [[maybe_unused]] bool more)
 {
 	struct pair *p = (struct pair *)((char *)op - offsetof(struct pair, input));
-	(void)more;
 	if (res <= 0) {
 		ring_stop(p->ring);
 		return;
@@ -574,7 +569,7 @@ static struct changes *open_changes(struct node *n, const char *data, const char
 				    const char *since)
 {
 	struct changes *changes;
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	n->since = strtoull(since, NULL, 10);
 	const struct core_durable durable = {.standing = CORE_PAIRED, .map_base = n->since};
 	if (changes_open(&changes, meta, data, &durable, &fail) < 0)
@@ -585,7 +580,7 @@ static struct changes *open_changes(struct node *n, const char *data, const char
 static void open_node(struct pair *p, int i, char **dirs, uint16_t port, char **metas)
 {
 	struct node *n = &p->node[i];
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	char name[] = {'d', 'p', '-', (char)('a' + i), 0};
 	n->pair = p;
 	n->name = (char)('a' + i);

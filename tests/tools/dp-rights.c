@@ -93,7 +93,7 @@ static int make_file(const char *path, mode_t mode)
 
 int main(int argc, char **argv)
 {
-	struct stat st = {0};
+	struct stat st = {};
 	int status = 1;
 	if (argc != 2 || geteuid() != 0 || chdir(argv[1]) != 0 || chmod(".", 0755) != 0 ||
 	    make_file("secret", 0600) != 0 || make_file("readable", 0644) != 0 ||

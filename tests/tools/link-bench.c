@@ -101,10 +101,8 @@ static void on_down(void *ctx, const char *text)
 	ring_stop(b->ring);
 }
 
-static void on_note(void *ctx, enum vt_level level, const char *text)
+static void on_note(void *, [[maybe_unused]] enum vt_level level, const char *text)
 {
-	(void)ctx;
-	(void)level;
 	fprintf(stderr, "link-bench: %s\n", text);
 }
 
@@ -145,7 +143,7 @@ static void measure(struct bench *b, uint32_t length, unsigned depth, unsigned s
 
 static struct bench *open_end(const char *addr, uint16_t port, bool connector)
 {
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	struct bench *b = calloc(1, sizeof *b);
 	struct link_config config = {.unit = "bench",
 				     .unit_id = {7},

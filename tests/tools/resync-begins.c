@@ -37,7 +37,7 @@ static int describe(const char *store)
 
 int main(int argc, char **argv)
 {
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	struct core_durable d;
 	struct metafile meta;
 	char path[4096];

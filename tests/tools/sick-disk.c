@@ -62,9 +62,8 @@ static int on_getattr(const char *path, struct stat *st, struct fuse_file_info *
 	return result(fstat(image, st));
 }
 
-static int on_open(const char *path, struct fuse_file_info *fi)
+static int on_open([[maybe_unused]] const char *path, struct fuse_file_info *fi)
 {
-	(void)path;
 	fi->direct_io = 1;
 	return 0;
 }
@@ -101,9 +100,8 @@ static int on_fsync(const char *path, int data, struct fuse_file_info *fi)
 	return 0;
 }
 
-static void *end_with_image(void *unused)
+static void *end_with_image(void *)
 {
-	(void)unused;
 	for (struct stat st; fstat(image, &st) == 0 && st.st_nlink > 0;)
 		usleep(200000);
 	umount2(mountpoint, MNT_DETACH);

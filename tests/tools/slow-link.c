@@ -141,7 +141,7 @@ static bool send_due(struct queue *q, int to)
 
 static void wait_for_work(const struct queue *q, struct pollfd tap[2])
 {
-	struct timespec left = {0};
+	struct timespec left = {};
 	if (q->count > 0) {
 		uint64_t due = q->packet[q->first].due_ns, now = now_ns();
 		uint64_t ns = due > now ? due - now : 0;

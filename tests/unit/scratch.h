@@ -39,9 +39,8 @@ static inline void scratch_make(const char *script)
 	assert_true(scratch_holds(script));
 }
 
-static inline int scratch_remove(void **state)
+static inline int scratch_remove(void **)
 {
-	(void)state;
 	return system(expand("rm -r @")); /* NOLINT(cert-env33-c) */
 }
 

@@ -51,7 +51,7 @@ static void press(const char *key)
 
 static int arm(uint32_t ms)
 {
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	int fd = vt_watchdog_open("/dev/watchdog", ms, &fail);
 	say(fd < 0 ? fail.text : "armed");
 	return fd;

@@ -24,7 +24,7 @@ static xmlNode *clone_of(const xmlDoc *doc, const char *unit)
 static bool parse(const char *text, struct config_applied *out)
 {
 	char when[32];
-	struct tm tm = {0};
+	struct tm tm = {};
 	if (strncmp(text, BEGIN, strlen(BEGIN)) != 0 ||
 	    sscanf(text + strlen(BEGIN), "%255[^,], %31[^,], file %8[0-9a-f]", out->host, when,
 		   out->hash) != 3)

@@ -141,7 +141,7 @@ static enum config_dependency_kind kind_of(const xmlNode *constraint, const xmlN
  */
 static void read_sets(struct config_dependencies *t, const xmlNode *n)
 {
-	struct ends before = {0}, now;
+	struct ends before = {}, now;
 	bool order = vt_xml_is(n, "rsc_order");
 	for (const xmlNode *set = n->children; set; set = set->next) {
 		if (!vt_xml_is(set, "resource_set"))
@@ -163,7 +163,7 @@ static void read_pair(struct config_dependencies *t, const xmlNode *n)
 {
 	const xmlDoc *doc = n->doc;
 	enum config_dependency_kind kind = kind_of(n, n);
-	struct ends from = {0}, to = {0};
+	struct ends from = {}, to = {};
 	if (!kind)
 		return;
 	const char *first = vt_xml_attr(n, "first-action"), *then = vt_xml_attr(n, "then-action");
@@ -178,7 +178,7 @@ static void read_ban(struct config_dependencies *t, const xmlNode *n)
 {
 	static const struct ends nothing = {.count = 1};
 	const xmlDoc *doc = n->doc;
-	struct ends banned = {0};
+	struct ends banned = {};
 	if (!vt_xml_attr(n, "node")[0] ||
 	    config_score_parse(vt_xml_attr(n, "score")) > -CONFIG_SCORE_INFINITY)
 		return;
@@ -193,7 +193,7 @@ static void read_ban(struct config_dependencies *t, const xmlNode *n)
 
 static void read_group(struct config_dependencies *t, const xmlNode *n)
 {
-	struct ends all = {0};
+	struct ends all = {};
 	add_end(&all, n, false);
 	if (config_bool_parse(config_pair_find(n, "meta_attributes", "collocated"), true))
 		add_sequence(t, CONFIG_WITH, &all, false, n);

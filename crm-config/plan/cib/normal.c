@@ -53,7 +53,7 @@ void config_lines_free(struct config_lines *l)
 	for (unsigned i = 0; i < l->count; i++)
 		free(l->line[i].text);
 	free(l->line);
-	*l = (struct config_lines){0};
+	*l = (struct config_lines){};
 }
 
 bool config_lines_same(const struct config_lines *a, const struct config_lines *b)
@@ -367,14 +367,14 @@ static void describe_element(struct config_lines *l, const xmlNode *n)
 
 struct config_lines config_normal_of(const xmlNode *n)
 {
-	struct config_lines l = {0};
+	struct config_lines l = {};
 	describe_element(&l, n);
 	return sorted(l);
 }
 
 struct config_lines config_normal_operations(const xmlNode *prim)
 {
-	struct config_lines l = {0};
+	struct config_lines l = {};
 	describe_operations(&l, prim);
 	return sorted(l);
 }
@@ -383,7 +383,7 @@ struct config_lines config_normal(const xmlDoc *doc)
 {
 	static const char *const sections[] = {"resources", "constraints", "fencing-topology",
 					       "tags"};
-	struct config_lines l = {0};
+	struct config_lines l = {};
 	for (size_t i = 0; i < sizeof sections / sizeof sections[0]; i++) {
 		const xmlNode *in = config_section(doc, sections[i]);
 		for (const xmlNode *n = in ? in->children : NULL; n; n = n->next)

@@ -23,7 +23,7 @@ static const struct kind {
 
 bool config_owned_init(struct config_owned *o, unsigned units)
 {
-	*o = (struct config_owned){0};
+	*o = (struct config_owned){};
 	o->text = calloc((size_t)units * CONFIG_OWNED_PER_UNIT + 1, sizeof *o->text);
 	o->id = calloc((size_t)units * CONFIG_OWNED_PER_UNIT + 1, sizeof *o->id);
 	return o->text && o->id;
@@ -101,5 +101,5 @@ void config_owned_free(struct config_owned *o)
 {
 	free(o->text);
 	free(o->id);
-	*o = (struct config_owned){0};
+	*o = (struct config_owned){};
 }

@@ -463,7 +463,7 @@ static void read_level(struct reader *r, const xmlNode *n)
 		return;
 	/* Such a level always fails. pcs leaves one when the power device is deleted. */
 	if (l->count == 1 || is_disabled(r, first)) {
-		*l = (struct config_level){0};
+		*l = (struct config_level){};
 		r->cib->levels--;
 		return;
 	}

@@ -4,10 +4,8 @@
 #include <errno.h>
 #include <string.h>
 
-static void silent(void *ctx, const char *fmt, ...)
+static void silent(void *, [[maybe_unused]] const char *fmt, ...)
 {
-	(void)ctx;
-	(void)fmt;
 }
 
 xmlDoc *config_tree_parse(const char *text, const char *source, struct vt_fail *fail)

@@ -49,7 +49,7 @@ static const char *witness_at(const struct config_site *site, const struct vt_wi
 /* A witness must not be one of the hosts, because it would answer that host whatever is cut off. */
 static int witness_fits(const struct config_site *site, struct vt_fail *fail)
 {
-	struct vt_witness_conf w = {0};
+	struct vt_witness_conf w = {};
 	if (site->witness[0] && vt_witness_list_parse(&w, site->witness, fail) < 0)
 		return -EINVAL;
 	for (int h = 0; h < CONFIG_HOSTS; h++)

@@ -114,8 +114,8 @@ static int read_witness(void *reader, const char *key, const char *value)
 {
 	struct config_model_reader *r = reader;
 	struct config_site *site = &r->m->site;
-	struct vt_witness_conf conf = {0};
-	struct vt_fail why = {0};
+	struct vt_witness_conf conf = {};
+	struct vt_fail why = {};
 	if (strcmp(value, "none") == 0)
 		return 0;
 	if (strncmp(value, DEVICE_PREFIX, strlen(DEVICE_PREFIX)) == 0) {
@@ -145,7 +145,7 @@ static int read_power(void *reader, const char *key, const char *value)
 	struct config_site *site = &r->m->site;
 	const char *host = strchr(key, '.') + 1;
 	unsigned level = key[5] == '2' ? 1 : 0;
-	struct vt_fail why = {0};
+	struct vt_fail why = {};
 	for (int i = 0; i < CONFIG_HOSTS; i++) {
 		if (strcmp(host, site->host[i]) != 0)
 			continue;
@@ -202,7 +202,7 @@ static int read_ping(void *reader, const char *key, const char *value)
 {
 	struct config_model_reader *r = reader;
 	char address[CONFIG_ADDRESS_MAX];
-	struct vt_fail why = {0};
+	struct vt_fail why = {};
 	if (strcmp(value, "none") == 0)
 		return 0;
 	for (const char *at = value; at[strspn(at, " \t")];)
@@ -260,8 +260,8 @@ static int check_start_after(void *reader, const char *key, const char *value)
 
 /* ---- the table ------------------------------------------------------------------------------- */
 
-_Static_assert(CONFIG_GUEST_OFF == 0 && CONFIG_GUEST_AGENT == 1 && CONFIG_GUEST_WATCHDOG == 2,
-	       "as the words of guest_check");
+static_assert(CONFIG_GUEST_OFF == 0 && CONFIG_GUEST_AGENT == 1 && CONFIG_GUEST_WATCHDOG == 2,
+	      "as the words of guest_check");
 
 static const struct row {
 	bool of_site;

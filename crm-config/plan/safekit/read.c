@@ -128,13 +128,11 @@ static struct safekit_elem *add_elem(struct reader *r, const xmlChar *prefix, co
 }
 
 static void on_start(void *ctx, const xmlChar *name, const xmlChar *prefix, const xmlChar *uri,
-		     int spaces, const xmlChar **space, int count, int defaulted,
-		     const xmlChar **word)
+		     [[maybe_unused]] int spaces, [[maybe_unused]] const xmlChar **space, int count,
+		     int defaulted, const xmlChar **word)
 {
 	struct reader *r = ctx;
 	unsigned line = count > 0 ? line_of(r, word[3]) : line_now(r);
-	(void)spaces;
-	(void)space;
 	(void)defaulted; /* of an ATTLIST, which is refused */
 	if (r->rc != 0)
 		return;
@@ -160,12 +158,10 @@ static void on_start(void *ctx, const xmlChar *name, const xmlChar *prefix, cons
 	e->attrs = r->doc->attrs - e->first;
 }
 
-static void on_end(void *ctx, const xmlChar *name, const xmlChar *prefix, const xmlChar *uri)
+static void on_end(void *ctx, [[maybe_unused]] const xmlChar *name,
+		   [[maybe_unused]] const xmlChar *prefix, [[maybe_unused]] const xmlChar *uri)
 {
 	struct reader *r = ctx;
-	(void)name;
-	(void)prefix;
-	(void)uri;
 	if (r->rc == 0 && r->depth > 0)
 		r->depth--;
 }
@@ -178,21 +174,19 @@ static void on_text(void *ctx, const xmlChar *text, int len)
 			r->doc->elem[r->open[r->depth - 1]].text = true;
 }
 
-static void on_instruction(void *ctx, const xmlChar *target, const xmlChar *data)
+static void on_instruction(void *ctx, const xmlChar *target, [[maybe_unused]] const xmlChar *data)
 {
 	struct reader *r = ctx;
-	(void)data;
 	if (r->rc == 0)
 		add_elem(r, (const xmlChar *)"?", "", target, line_now(r));
 }
 
 /* ---- what is refused ------------------------------------------------------------------------- */
 
-static void on_doctype(void *ctx, const xmlChar *name, const xmlChar *public_id,
+static void on_doctype(void *ctx, [[maybe_unused]] const xmlChar *name, const xmlChar *public_id,
 		       const xmlChar *system_id)
 {
 	struct reader *r = ctx;
-	(void)name;
 	if (public_id || system_id)
 		refuse(r, line_now(r),
 		       "the DOCTYPE names an external file, which is refused; write <!DOCTYPE %s>",
@@ -207,60 +201,46 @@ static void refuse_declaration(struct reader *r)
 	       r->root);
 }
 
-static void on_entity(void *ctx, const xmlChar *name, int type, const xmlChar *public_id,
-		      const xmlChar *system_id, xmlChar *content)
+static void on_entity(void *ctx, [[maybe_unused]] const xmlChar *name, [[maybe_unused]] int type,
+		      [[maybe_unused]] const xmlChar *public_id,
+		      [[maybe_unused]] const xmlChar *system_id, [[maybe_unused]] xmlChar *content)
 {
-	(void)name;
-	(void)type;
-	(void)public_id;
-	(void)system_id;
-	(void)content;
 	refuse_declaration(ctx);
 }
 
-static void on_unparsed(void *ctx, const xmlChar *name, const xmlChar *public_id,
-			const xmlChar *system_id, const xmlChar *notation)
+static void on_unparsed(void *ctx, [[maybe_unused]] const xmlChar *name,
+			[[maybe_unused]] const xmlChar *public_id,
+			[[maybe_unused]] const xmlChar *system_id,
+			[[maybe_unused]] const xmlChar *notation)
 {
-	(void)name;
-	(void)public_id;
-	(void)system_id;
-	(void)notation;
 	refuse_declaration(ctx);
 }
 
-static void on_notation(void *ctx, const xmlChar *name, const xmlChar *public_id,
-			const xmlChar *system_id)
+static void on_notation(void *ctx, [[maybe_unused]] const xmlChar *name,
+			[[maybe_unused]] const xmlChar *public_id,
+			[[maybe_unused]] const xmlChar *system_id)
 {
-	(void)name;
-	(void)public_id;
-	(void)system_id;
 	refuse_declaration(ctx);
 }
 
-static void on_element_declaration(void *ctx, const xmlChar *name, int type,
-				   xmlElementContent *content)
+static void on_element_declaration(void *ctx, [[maybe_unused]] const xmlChar *name,
+				   [[maybe_unused]] int type,
+				   [[maybe_unused]] xmlElementContent *content)
 {
-	(void)name;
-	(void)type;
-	(void)content;
 	refuse_declaration(ctx);
 }
 
-static void on_attlist(void *ctx, const xmlChar *elem, const xmlChar *name, int type, int def,
-		       const xmlChar *value, xmlEnumeration *tree)
+static void on_attlist(void *ctx, [[maybe_unused]] const xmlChar *elem,
+		       [[maybe_unused]] const xmlChar *name, [[maybe_unused]] int type,
+		       [[maybe_unused]] int def, [[maybe_unused]] const xmlChar *value,
+		       xmlEnumeration *tree)
 {
-	(void)elem;
-	(void)name;
-	(void)type;
-	(void)def;
-	(void)value;
 	xmlFreeEnumeration(tree);
 	refuse_declaration(ctx);
 }
 
-static xmlEntity *on_parameter_entity(void *ctx, const xmlChar *name)
+static xmlEntity *on_parameter_entity(void *ctx, [[maybe_unused]] const xmlChar *name)
 {
-	(void)name;
 	refuse_declaration(ctx);
 	return NULL;
 }

@@ -104,7 +104,7 @@ static void take_corosync_timing(struct apply *a)
 		return;
 	a->timing = config_corosync_timing(&a->files.corosync);
 	a->wanted.timing = &a->timing;
-	struct vt_unitconf pair = {0};
+	struct vt_unitconf pair = {};
 	memcpy(pair.hosts, a->m.site.host, sizeof pair.hosts);
 	const struct config_facts facts = {.corosync = &a->files.corosync,
 					   .cib = &a->cib,
@@ -238,11 +238,9 @@ static enum exit_code check_new_cib(struct apply *a, const char *verdict, struct
 }
 
 /* `store` is left out of the hash, because it may differ between the hosts. */
-static int write_pair(void *ctx, unsigned line, const char *key, const char *value,
-		      struct vt_fail *fail)
+static int write_pair(void *ctx, [[maybe_unused]] unsigned line, const char *key, const char *value,
+		      struct vt_fail *)
 {
-	(void)line;
-	(void)fail;
 	if (strcmp(key, "store") != 0)
 		fprintf(ctx, "%s=%s\n", key, value);
 	return 0;
@@ -258,7 +256,7 @@ static int inspect_unit_file(struct apply *a, const char *unit, struct config_ap
 	char *pairs = NULL;
 	size_t size;
 	struct stat st;
-	*file = (struct config_applied){0};
+	*file = (struct config_applied){};
 	gethostname(file->host, sizeof file->host - 1);
 	const char *path = VT_UNIT_FILE(a->files.unit_dir, unit);
 	if (stat(path, &st) != 0)

@@ -15,7 +15,7 @@
 
 xmlDoc *config_live_read(struct vt_fail *fail)
 {
-	struct vt_fail why = {0};
+	struct vt_fail why = {};
 	char *text = pacemaker_ask_cib(PACEMAKER_JOB_TIMEOUT_MS, &why);
 	if (!text) {
 		vt_fail(fail, why.code, "the cluster's configuration can't be read: %s", why.text);
@@ -202,7 +202,7 @@ static int is_in_force(const xmlDoc *after, struct vt_fail *fail)
 
 static int send_patch(const xmlDoc *patch, bool *changed, struct vt_fail *fail)
 {
-	struct vt_fail why = {0};
+	struct vt_fail why = {};
 	int rc = pacemaker_patch(patch, &why);
 	*changed |= rc == 0 || rc == PACEMAKER_LATE;
 	if (rc == PACEMAKER_LATE)

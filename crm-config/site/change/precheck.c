@@ -145,7 +145,7 @@ int config_try_ping(const struct config_site *site, const struct config_corosync
 		    const struct config_unit *u, bool in_force, FILE *warnings,
 		    struct vt_fail *fail)
 {
-	struct vt_fail why = {0};
+	struct vt_fail why = {};
 	char word[CONFIG_ADDRESS_MAX];
 	const char *mistake = in_force ? NULL : config_ping_mistake(u->ping, word);
 	if (mistake)
@@ -161,7 +161,7 @@ int config_try_ping(const struct config_site *site, const struct config_corosync
 int config_try_witnesses(const struct vt_witness_conf *conf, const char *path, bool in_force,
 			 FILE *warnings, struct vt_fail *fail)
 {
-	struct vt_fail why = {0};
+	struct vt_fail why = {};
 	uint32_t answered = 0;
 	unsigned silent = 0;
 	if (conf->count == 0)

@@ -78,7 +78,7 @@ static void note_results(const struct removal *r)
 
 static int disable(const struct removal *r, const char *id, struct vt_fail *fail)
 {
-	struct vt_fail why = {0};
+	struct vt_fail why = {};
 	if (pacemaker_enable(id, false, &why) == 0)
 		return 0;
 	return vt_fail(fail, why.code,
@@ -202,7 +202,7 @@ static int try_without(const struct removal *r, struct vt_fail *why)
 
 static enum exit_code prepare(struct removal *r, struct vt_fail *fail)
 {
-	struct vt_fail why = {0};
+	struct vt_fail why = {};
 	if (read_cib(r, fail) < 0)
 		return EX_BAD_INPUT;
 	if (config_live_check_schema(r->before, fail) < 0 ||
@@ -220,7 +220,7 @@ static enum exit_code prepare(struct removal *r, struct vt_fail *fail)
 
 static enum exit_code carry_out(struct removal *r, struct vt_fail *fail)
 {
-	struct vt_fail why = {0};
+	struct vt_fail why = {};
 	if (!stop_all(r, fail))
 		return EX_FAILED;
 	if (read_cib(r, fail) < 0 || take_out(r, fail) < 0)

@@ -36,7 +36,7 @@ static const char help[] =
 static enum exit_code run_apply(const struct vt_call *call)
 {
 	struct config_apply job = {.out = stdout, .errors = stderr};
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	job.dry_run = vt_given(call, "dry-run");
 	job.force = vt_given(call, "force");
 	job.live = vt_given(call, "live");

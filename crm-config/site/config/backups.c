@@ -27,8 +27,8 @@
  */
 static char *probe_on(const char *peer, int timeout_ms)
 {
-	struct errand_group group = {0};
-	struct vt_fail fail = {0};
+	struct errand_group group = {};
+	struct vt_fail fail = {};
 	struct errand e = {peer,
 			   "begin",
 			   "",
@@ -65,7 +65,7 @@ void config_check_backups(const struct config_facts *f, const struct host_invent
 			  bool compares, struct findings *out)
 {
 	static struct backup_repository r; /* large */
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	const struct host_facts *own = &host->own;
 	if (geteuid() != 0)
 		return;

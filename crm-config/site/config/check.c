@@ -76,7 +76,7 @@ static const char help[] =
 
 static int read_live_cib(struct input *in, struct vt_fail *fail)
 {
-	struct vt_fail why = {0};
+	struct vt_fail why = {};
 	char *text = pacemaker_ask_cib(PACEMAKER_JOB_TIMEOUT_MS, &why);
 	if (!text)
 		return vt_fail(fail, why.code,

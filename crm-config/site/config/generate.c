@@ -46,7 +46,7 @@ struct request {
 /* Prints corosync.conf or vmtwind.conf. Neither depends on whether the hosts can be fenced. */
 static enum exit_code print_file(const struct request *q, const struct config_model *m)
 {
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	if (strcmp(q->format, "corosync") == 0) {
 		if (config_emit_corosync(stdout, m, &fail) < 0)
 			return vt_error(EX_BAD_INPUT, "%s", fail.text);
@@ -64,7 +64,7 @@ static enum exit_code print_file(const struct request *q, const struct config_mo
 static enum exit_code print_drbd(const struct request *q, const struct config_model *m,
 				 const struct config_wanted *wanted)
 {
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	const struct config_unit *unit[VT_UNITS_MAX];
 	unsigned units = 0;
 	for (unsigned i = 0; i < m->units; i++) {
@@ -97,7 +97,7 @@ static void print_ping_mistakes(const struct config_model *m, const struct confi
 static enum exit_code print_cluster(const struct request *q, const struct config_model *m,
 				    const struct config_wanted *wanted)
 {
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	if (wanted->site && config_model_check_fencing(m, &fail) < 0)
 		return vt_error(EX_FAILED, "%s", fail.text);
 	xmlDoc *doc = config_cib_build(m, wanted);
@@ -132,7 +132,7 @@ static int check_times(const struct config_model *m, const struct config_wanted 
 static enum exit_code print(const struct request *q, const struct config_model *m,
 			    const struct config_wanted *wanted)
 {
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	if (check_times(m, wanted, &fail) < 0)
 		return vt_error(EX_FAILED, "%s", fail.text);
 	if (strcmp(q->format, "corosync") == 0 || strcmp(q->format, "vmtwind") == 0)
@@ -161,7 +161,7 @@ static enum exit_code check_format(const char *format)
 
 static enum exit_code generate(const struct request *q, int count, char **names)
 {
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	struct config_wanted wanted;
 	struct config_model *m = malloc(sizeof *m);
 	enum exit_code code = EX_BAD_INPUT;

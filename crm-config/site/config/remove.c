@@ -37,7 +37,7 @@ static void print_way_back(const struct config_remove *r)
 static enum exit_code run_remove(const struct vt_call *call)
 {
 	struct config_remove r = {.out = stdout, .errors = stderr};
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	r.dry_run = vt_given(call, "dry-run");
 	r.unit = call->argument[0];
 	if (!vt_unit_name_ok(r.unit))

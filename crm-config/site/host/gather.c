@@ -84,9 +84,8 @@ static void run(const struct host_ask *a, struct parts *all, int limit_ms)
 		end(&all->part[i], end_ns);
 }
 
-static void ask_updates(const struct host_ask *a, unsigned number)
+static void ask_updates(const struct host_ask *a, [[maybe_unused]] unsigned number)
 {
-	(void)number;
 	host_inspect_updates(&a->host->updates);
 }
 

@@ -86,11 +86,10 @@ static void inspect_package(struct host_cluster *c)
 		memcpy(c->foreign_package, version, sizeof version);
 }
 
-void host_ask_cluster(const struct host_ask *a, unsigned number)
+void host_ask_cluster(const struct host_ask *a, [[maybe_unused]] unsigned number)
 {
 	cmap_handle_t map;
 	struct vt_kv *reply = calloc(1, sizeof *reply);
-	(void)number;
 	bool runs = cmap_initialize(&map) == CS_OK;
 	a->host->cluster.corosync = runs ? TRISTATE_YES : TRISTATE_NO;
 	if (runs)

@@ -150,10 +150,9 @@ static void try_file(struct host_disk *d)
 
 static uint64_t sum; /* of one walk; nftw has no other way to hand it over */
 
-static int add_file(const char *path, const struct stat *st, int kind, struct FTW *at)
+static int add_file([[maybe_unused]] const char *path, const struct stat *st, int kind,
+		    struct FTW *)
 {
-	(void)path;
-	(void)at;
 	if (kind == FTW_F)
 		sum += (uint64_t)st->st_blocks * 512;
 	return 0;

@@ -80,12 +80,11 @@ static void mark_links(const struct host_ask *a)
 				h->cluster.link_up[i] = TRISTATE_YES;
 }
 
-void host_ask_drbd(const struct host_ask *a, unsigned number)
+void host_ask_drbd(const struct host_ask *a, [[maybe_unused]] unsigned number)
 {
 	struct host_drbd *d = &a->host->drbd;
 	struct utsname u;
 	char text[TEXT_BYTES];
-	(void)number;
 	if (uname(&u) == 0)
 		snprintf(d->uname, sizeof d->uname, "%.*s", VT_HOST_NAME_MAX, u.nodename);
 	inspect_module(a->host->own.version[HOST_DRBD]);

@@ -92,10 +92,9 @@ static void look_up(const struct config_corosync *c, struct host_name *n)
 		freeaddrinfo(found);
 }
 
-void host_ask_names(const struct host_ask *a, unsigned number)
+void host_ask_names(const struct host_ask *a, [[maybe_unused]] unsigned number)
 {
 	struct host_names *names = &a->host->names;
-	(void)number;
 	for (unsigned i = 0; i < names->count; i++)
 		look_up(a->f->corosync, &names->name[i]);
 }
@@ -160,7 +159,7 @@ long host_speed_mbit(const char *own_address)
 static void find_route(struct host_path_facts *p, const struct host_address *own,
 		       const struct host_address *other)
 {
-	struct sockaddr_storage to = other->addr, from = {0};
+	struct sockaddr_storage to = other->addr, from = {};
 	socklen_t len = sizeof from;
 	int fd = socket(to.ss_family, SOCK_DGRAM | SOCK_CLOEXEC, 0);
 	if (fd < 0)

@@ -67,7 +67,7 @@ static void inspect_account(struct host_system *s)
 static void inspect_alerts(struct host_system *s)
 {
 	struct vt_alertconf conf;
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	s->watched = vt_state_is_kept() ? TRISTATE_YES : TRISTATE_NO;
 	if (vt_alertconf_load(&conf, VT_ALERT_CONF, &fail) < 0) {
 		if (fail.code != -EACCES)
@@ -90,7 +90,7 @@ static void inspect_alerts(struct host_system *s)
 static void inspect_backups(struct host_system *s, char digest[VT_HASH_MAX])
 {
 	struct backup_conf c;
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	char program[VT_PATH_MAX];
 	int rc = backup_conf_load(&c, VT_BACKUP_CONF, &fail);
 	if (rc == -ENOENT)
@@ -226,10 +226,9 @@ static void inspect_versions(struct host_facts *own)
 		host_version_of(text, own->version[HOST_COROSYNC]);
 }
 
-void host_ask_system(const struct host_ask *a, unsigned number)
+void host_ask_system(const struct host_ask *a, [[maybe_unused]] unsigned number)
 {
 	struct host_system *s = &a->host->system;
-	(void)number;
 	host_inspect_worker_needs(s);
 	inspect_clock(s);
 	inspect_watchdog(a);

@@ -193,10 +193,9 @@ void host_inspect_domain(struct host_libvirt *l, const struct vt_unitconf *u, co
 	host_inspect_needs(u, d);
 }
 
-void host_ask_vms(const struct host_ask *a, unsigned number)
+void host_ask_vms(const struct host_ask *a, [[maybe_unused]] unsigned number)
 {
 	struct host_vms *v = &a->host->vms;
-	(void)number;
 	struct host_libvirt *l = host_libvirt_open(v->problem, sizeof v->problem);
 	if (!l)
 		return;

@@ -229,7 +229,7 @@ static int devices_run(struct setup *s)
 
 int setup_apply(struct setup *s)
 {
-	if (apply_site(s, (struct config_apply){0}) < 0)
+	if (apply_site(s, (struct config_apply){}) < 0)
 		return -EIO;
 	return setup_wait(s, START_MS, devices_run);
 }

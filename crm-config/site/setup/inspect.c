@@ -30,7 +30,7 @@ int setup_read_corosync(struct setup *s)
 /* A cluster that is stopped has its resources on the disk. */
 int setup_read_cib(struct setup *s)
 {
-	struct vt_fail why = {0};
+	struct vt_fail why = {};
 	char *text = pacemaker_ask_cib(PACEMAKER_JOB_TIMEOUT_MS, &why);
 	if (why.code == PACEMAKER_LATE)
 		return setup_fail(s, "%s", why.text);
@@ -61,7 +61,7 @@ static int name_hosts(struct setup *s)
 		if (!host[i] && setup_may_ask(s))
 			host[i] = setup_ask("Name of %s host:", i ? "the other" : "this");
 		if (!host[i] || !vt_host_name_ok(host[i], strlen(host[i])) ||
-		    vt_address_parse(&(struct in6_addr){0}, NULL, host[i]))
+		    vt_address_parse(&(struct in6_addr){}, NULL, host[i]))
 			return setup_fail(s, "give the names of the two hosts, as in: vmtwin setup "
 					     "host1 host2");
 	}

@@ -26,7 +26,7 @@ static bool find_source(const struct host_address *to, struct host_address *from
 bool setup_is_local(const char *name)
 {
 	struct host_address address;
-	struct vt_witness w = {0};
+	struct vt_witness w = {};
 	if (host_resolve(name, &address) != 0)
 		return false;
 	w.addr = address.addr;

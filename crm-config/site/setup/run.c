@@ -135,7 +135,7 @@ int setup_errand(struct setup *s, const char *what)
 
 int setup_wait(struct setup *s, int limit_ms, int (*done)(struct setup *s))
 {
-	struct vt_fail shown = {0};
+	struct vt_fail shown = {};
 	uint64_t end_ns = vt_boottime_in_ms(limit_ms);
 	int rc;
 	for (int polls = 1; (rc = done(s)) == -EAGAIN && vt_boottime_ns() < end_ns; polls++) {

@@ -88,9 +88,8 @@ static int write_site(struct setup *s)
 }
 
 /* The timer is not enabled if the administrator has masked it. */
-static bool timer_is_due(struct setup *s)
+static bool timer_is_due(struct setup *)
 {
-	(void)s;
 	return access("/etc/systemd/system/timers.target.wants/" VERIFY_TIMER, F_OK) < 0 &&
 	       access("/etc/systemd/system/" VERIFY_TIMER, F_OK) < 0;
 }

@@ -33,9 +33,8 @@ static bool send_all(virDomainPtr dom, int fd)
 	return sent && vm_send_text(fd, "");
 }
 
-static bool redefine(virDomainPtr dom, const char *xml, bool current)
+static bool redefine(virDomainPtr dom, const char *xml, [[maybe_unused]] bool current)
 {
-	(void)current;
 	virDomainCheckpointPtr checkpoint =
 	    virDomainCheckpointCreateXML(dom, xml, VIR_DOMAIN_CHECKPOINT_CREATE_REDEFINE);
 	if (checkpoint)

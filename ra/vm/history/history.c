@@ -49,7 +49,7 @@ int vm_history_files(const struct vm *vm, const char *directory, struct dirent *
 char *vm_history_saved(const struct vm *vm, const char *directory, const char *file)
 {
 	char path[VM_HISTORY_PATH];
-	struct vt_fail doubt = {0}, fail;
+	struct vt_fail doubt = {}, fail;
 	struct vm_saved *saved = calloc(1, sizeof *saved);
 	char host[VT_HOST_NAME_MAX + 1];
 	vm_saved_host(host);
@@ -158,7 +158,7 @@ static int remove_deleted(const struct vm *vm, const char *directory, int dir, c
 static int save_current(const struct vm *vm, const char *directory, int dir, const char *current)
 {
 	char path[VM_HISTORY_PATH];
-	struct vt_fail doubt = {0}, fail;
+	struct vt_fail doubt = {}, fail;
 	vm_history_path(vm, directory, VM_HISTORY_CURRENT, path);
 	char *old = vm_read_file(path, &doubt, &fail);
 	bool same = old && strcmp(old, current) == 0;

@@ -49,9 +49,8 @@ bool vm_stream_is_used(const struct vm_stream *s)
 	return s->at.sun_path[0] != '\0';
 }
 
-static bool always(void *ctx)
+static bool always(void *)
 {
-	(void)ctx;
 	return true;
 }
 

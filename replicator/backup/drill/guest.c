@@ -31,9 +31,8 @@ static bool agent_answers(virDomainPtr dom)
 	return answers;
 }
 
-static int put_bytes(virStreamPtr stream, const char *bytes, size_t len, void *fd)
+static int put_bytes([[maybe_unused]] virStreamPtr stream, const char *bytes, size_t len, void *fd)
 {
-	(void)stream;
 	return (int)write(*(int *)fd, bytes, len);
 }
 

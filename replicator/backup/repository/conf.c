@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "backup/repository/conf.h"
 
+#include <assert.h>
 #include <errno.h>
 #include <glib.h>
 #include <fnmatch.h>
@@ -258,18 +259,18 @@ static int take_pair(void *ctx, unsigned line, const char *name, const char *val
 
 int backup_conf_pairs(const char *text, vt_conf_pair pair, void *ctx)
 {
-	return vt_conf_parse(text, VT_BACKUP_CONF, find_key, pair, ctx, &(struct vt_fail){0});
+	return vt_conf_parse(text, VT_BACKUP_CONF, find_key, pair, ctx, &(struct vt_fail){});
 }
 
 int backup_conf_parse(struct backup_conf *conf, const char *text, const char *path,
 		      struct vt_fail *fail)
 {
 	struct parser p = {.conf = memset(conf, 0, sizeof *conf), .path = path};
-	_Static_assert(KEYS <= sizeof p.seen / sizeof p.seen[0], "a line for each key");
+	static_assert(KEYS <= sizeof p.seen / sizeof p.seen[0], "a line for each key");
 	for (size_t i = 0; i < KEYS; i++)
 		if (keys[i].preset)
 			set_key(&p, &keys[i], keys[i].preset);
-	struct vt_fail why = {0};
+	struct vt_fail why = {};
 	if (vt_conf_parse(text, path, find_key, take_pair, &p, &why) < 0) {
 		blank_logins(why.text);
 		return vt_fail(fail, -EINVAL, "%s", why.text);
@@ -295,8 +296,8 @@ const char *backup_host_name(void)
  */
 static int check_file(const char *path, bool secret, struct vt_fail *fail)
 {
-	struct vt_fail doubt, why = {0};
-	struct stat st = {0};
+	struct vt_fail doubt, why = {};
+	struct stat st = {};
 	int fd = vt_trust_open(path, &doubt, &why);
 	if (fd < 0)
 		return vt_fail(fail, fd, "cannot read %s: %s", path, why.text);
@@ -404,7 +405,7 @@ bool backup_conf_skips_disk(const struct backup_conf *conf, const char *unit, co
  */
 static time_t night_of(const struct backup_conf *conf, time_t when)
 {
-	struct tm local = {0};
+	struct tm local = {};
 	localtime_r(&when, &local);
 	return (when + local.tm_gmtoff - (time_t)conf->hour * 3600) / 86400;
 }

@@ -26,7 +26,7 @@ static bool is_subject(const struct backup_point *p, const struct backup_vm *vm,
 
 static void name_period(enum backup_period period, time_t moment, char out[PERIOD_TEXT])
 {
-	struct tm local = {0};
+	struct tm local = {};
 	localtime_r(&moment, &local);
 	if (period == BACKUP_DAYS)
 		strftime(out, PERIOD_TEXT, "%F", &local);

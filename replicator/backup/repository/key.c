@@ -54,7 +54,7 @@ static int keep(const char *key, struct vt_fail *fail)
 /* `borg key export` takes no lock, and refuses --bypass-lock. */
 int key_keep_copy(const struct backup_repository *r, struct vt_fail *fail)
 {
-	struct vt_fail why = {0};
+	struct vt_fail why = {};
 	char *key = NULL, *errors = NULL;
 	struct engine_call call = {.repository = r,
 				   .words = ARGV("key", "export", "::"),

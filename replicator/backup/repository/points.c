@@ -21,7 +21,7 @@ void backup_series(char out[BACKUP_NAME_TEXT], const char *site, const char *uni
 
 void backup_name(struct backup_point *p)
 {
-	struct tm utc = {0};
+	struct tm utc = {};
 	backup_series(p->name, p->site, p->unit);
 	gmtime_r(&p->moment, &utc);
 	strftime(p->name + strlen(p->name), TIME_BYTES + 2, "-" TIME_FORM, &utc);
@@ -36,7 +36,7 @@ static const char *behind(const char *text, const char *prefix)
 static bool take_name(struct backup_point *p, const char *name)
 {
 	struct backup_point found = *p;
-	struct tm utc = {0};
+	struct tm utc = {};
 	const char *site = behind(name, PREFIX);
 	if (!site || strspn(site, HEX) != BACKUP_SITE_TEXT - 1 ||
 	    strlen(site) < BACKUP_SITE_TEXT + TIME_BYTES + 2)

@@ -13,7 +13,7 @@
 int backup_delete(const struct backup_repository *r, const struct backup_point *point,
 		  struct vt_fail *fail)
 {
-	struct vt_fail why = {0};
+	struct vt_fail why = {};
 	const char *archive = VT_WORD("::%s", point->id);
 	if (point->good && backup_roll_strike(r, point->name, fail) < 0)
 		return fail->code;
@@ -32,9 +32,8 @@ static bool is_incomplete(const struct backup_point *p, const struct backup_vm *
 	return p->own && !p->good && (!vm || backup_is_of(p, vm));
 }
 
-static bool is_expired(const struct backup_point *p, const struct backup_vm *vm)
+static bool is_expired(const struct backup_point *p, const struct backup_vm *)
 {
-	(void)vm;
 	return p->expired;
 }
 

@@ -55,7 +55,7 @@ int backup_list_names(struct backup_repository *r, struct vt_fail *fail)
 /* To list the notes, borg opens each archive. A damaged archive must not hide the others. */
 int backup_list(struct backup_repository *r, struct vt_fail *fail)
 {
-	struct vt_fail why = {0};
+	struct vt_fail why = {};
 	int rc = list(r, true, &why);
 	if (rc == -EKEYREJECTED) {
 		r->old_tags = true;
@@ -159,9 +159,8 @@ int backup_probe(struct backup_repository *r, struct vt_fail *fail)
 	return probe_mount(r, fail);
 }
 
-static int until_mounted(void *at, struct vt_fail *fail)
+static int until_mounted(void *at, struct vt_fail *)
 {
-	(void)fail;
 	return vt_mount_at(at, NULL, 0, NULL) == 1;
 }
 

@@ -22,10 +22,9 @@ static struct view_server *server(void)
 	return fuse_get_context()->private_data;
 }
 
-static int get_attributes(const char *path, struct stat *st, struct fuse_file_info *info)
+static int get_attributes(const char *path, struct stat *st, struct fuse_file_info *)
 {
 	const struct view_name *n = view_find_name(server(), path);
-	(void)info;
 	if (!n)
 		return -ENOENT;
 	*st = n->st;
@@ -99,12 +98,11 @@ static bool have_repaired(const char *path, char *scratch, size_t length, off_t 
 }
 
 static int read_file(const char *path, char *out, size_t length, off_t offset,
-		     struct fuse_file_info *info)
+		     struct fuse_file_info *)
 {
 	struct view_server *s = server();
 	const struct view_name *n = view_find_name(s, path);
 	uint64_t begun_ns = vt_boottime_ns();
-	(void)info;
 	if (!n || !n->file)
 		return -EBADF;
 	int got = view_file_read(n->file, out, length, (uint64_t)offset);
@@ -143,19 +141,17 @@ static off_t seek_piece(const struct view_file *f, off_t offset, int whence)
 	}
 }
 
-static off_t seek(const char *path, off_t offset, int whence, struct fuse_file_info *info)
+static off_t seek(const char *path, off_t offset, int whence, struct fuse_file_info *)
 {
 	const struct view_name *n = view_find_name(server(), path);
-	(void)info;
 	if (!n || !n->file || offset < 0 || offset >= n->st.st_size)
 		return -ENXIO;
 	off_t found = checked(path, seek_piece(n->file, offset, whence));
 	return whence == SEEK_DATA && found == n->st.st_size ? -ENXIO : found;
 }
 
-static void *begin(struct fuse_conn_info *connection, struct fuse_config *config)
+static void *begin(struct fuse_conn_info *, struct fuse_config *config)
 {
-	(void)connection;
 	config->use_ino = 1;
 	config->entry_timeout = config->attr_timeout = FOR_EVER_S;
 	return server();

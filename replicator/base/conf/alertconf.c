@@ -182,7 +182,7 @@ static int take_pair(void *ctx, unsigned line, const char *key, const char *valu
 		     struct vt_fail *fail)
 {
 	struct parser *p = ctx;
-	struct vt_fail why = {0};
+	struct vt_fail why = {};
 	uint64_t hash = XXH3_64bits(value, strlen(value));
 	unsigned k = 0;
 	while (k < KEYS && strcmp(key, key_name[k]) != 0)
@@ -233,7 +233,7 @@ int vt_alertconf_parse(struct vt_alertconf *conf, const char *text, const char *
 		       struct vt_fail *fail)
 {
 	struct parser p = {.conf.patience_s = VT_PATIENCE_S, .path = path};
-	struct vt_fail why = {0};
+	struct vt_fail why = {};
 	if (vt_conf_parse(text, path, row_of, take_pair, &p, &why) < 0 ||
 	    check_proxy(&p, &why) < 0) {
 		blank_urls(why.text);
@@ -245,7 +245,7 @@ int vt_alertconf_parse(struct vt_alertconf *conf, const char *text, const char *
 
 int vt_alertconf_pairs(const char *text, vt_conf_pair pair, void *ctx)
 {
-	return vt_conf_parse(text, "", row_of, pair, ctx, &(struct vt_fail){0});
+	return vt_conf_parse(text, "", row_of, pair, ctx, &(struct vt_fail){});
 }
 
 int vt_alertconf_load(struct vt_alertconf *conf, const char *path, struct vt_fail *fail)

@@ -190,7 +190,7 @@ static struct value attribute(const char *s, const char *end, const char *name)
 			return (struct value){.at = quote + 1, .len = (size_t)(close - quote - 1)};
 		s = close + 1;
 	}
-	return (struct value){0};
+	return (struct value){};
 }
 
 /*

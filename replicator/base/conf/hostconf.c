@@ -123,7 +123,7 @@ static int take_pair(void *ctx, unsigned line, const char *key, const char *valu
 		     struct vt_fail *fail)
 {
 	struct parser *p = ctx;
-	struct vt_fail why = {0};
+	struct vt_fail why = {};
 	enum key k = row_of(key);
 	if (k == KEYS)
 		return unknown_key(p, line, key, fail);

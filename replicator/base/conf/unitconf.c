@@ -340,7 +340,7 @@ static int fill_defaults(struct parser *p)
 static int begin(struct parser *p, const char *name)
 {
 	struct vt_unitconf *conf = p->conf;
-	*conf = (struct vt_unitconf){0};
+	*conf = (struct vt_unitconf){};
 	for (size_t row = 0; row < KEYS; row++) {
 		if (!has_field(&keys[row]) || !keys[row].preset)
 			continue;

@@ -28,10 +28,9 @@ struct search {
 };
 
 static int match_pair(void *ctx, unsigned line, const char *key, const char *value,
-		      struct vt_fail *fail)
+		      struct vt_fail *)
 {
 	struct search *s = ctx;
-	(void)fail;
 	if (strcmp(key, s->key) == 0 && (!s->value || strcmp(value, s->value) == 0))
 		s->line = line;
 	return 0;
@@ -110,12 +109,11 @@ static int each_change(const char *changes, take_change take, char *file, struct
 	return rc;
 }
 
-static int check_key(void *ctx, const char *key, const char *value, struct vt_fail *fail)
+static int check_key(void *, const char *key, [[maybe_unused]] const char *value,
+		     struct vt_fail *fail)
 {
 	char name[VT_CONF_LINE_MAX];
 	const struct vt_key *row = vt_unit_key(vt_plain_key(key, "", name));
-	(void)ctx;
-	(void)value;
 	if (row && row->effect == VT_KEY_FIXED)
 		return vt_fail(fail, -EINVAL,
 			       "%s says where the VM and its copies are, so this command does not "
@@ -129,11 +127,9 @@ int vt_unitfile_check_changes(const char *changes, struct vt_fail *fail)
 	return each_change(changes, check_key, NULL, fail);
 }
 
-static int find_hastened(void *ctx, unsigned line, const char *key, const char *value,
-			 struct vt_fail *fail)
+static int find_hastened(void *ctx, [[maybe_unused]] unsigned line, const char *key,
+			 const char *value, struct vt_fail *)
 {
-	(void)line;
-	(void)fail;
 	if (vt_unitconf_is_hastened(key, value))
 		snprintf(ctx, VT_UNITFILE_KEY_MAX, "%s", key);
 	return 0;
@@ -153,9 +149,8 @@ static int remove_hastened(char *text, struct vt_fail *fail)
 	}
 }
 
-static int refuse_hastened(void *ctx, const char *key, const char *value, struct vt_fail *fail)
+static int refuse_hastened(void *, const char *key, const char *value, struct vt_fail *fail)
 {
-	(void)ctx;
 	if (!vt_unitconf_is_hastened(key, value))
 		return 0;
 	return vt_fail(fail, -EINVAL,
@@ -186,12 +181,10 @@ struct comparison {
 	char *key;
 };
 
-static int compare_pair(void *ctx, unsigned line, const char *key, const char *value,
-			struct vt_fail *fail)
+static int compare_pair(void *ctx, [[maybe_unused]] unsigned line, const char *key,
+			const char *value, struct vt_fail *)
 {
 	const struct comparison *c = ctx;
-	(void)line;
-	(void)fail;
 	if (strcmp(key, "store") != 0 && !find_line(c->other, key, value))
 		snprintf(c->key, VT_UNITFILE_KEY_MAX, "%s", key);
 	return 0;
@@ -274,12 +267,10 @@ struct sought {
 	size_t cap;
 };
 
-static int take_sought(void *ctx, unsigned line, const char *key, const char *value,
-		       struct vt_fail *fail)
+static int take_sought(void *ctx, [[maybe_unused]] unsigned line, const char *key,
+		       const char *value, struct vt_fail *)
 {
 	const struct sought *s = ctx;
-	(void)line;
-	(void)fail;
 	if (strcmp(key, s->key) == 0)
 		snprintf(s->out, s->cap, "%s", value);
 	return 0;

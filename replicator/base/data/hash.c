@@ -33,7 +33,7 @@ int vt_hash_init(struct vt_hash *table, unsigned bits, vt_hash_of hash_of)
 void vt_hash_free(struct vt_hash *table)
 {
 	free(table->chain);
-	*table = (struct vt_hash){0};
+	*table = (struct vt_hash){};
 }
 
 void vt_hash_clear(struct vt_hash *table)

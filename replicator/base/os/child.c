@@ -45,7 +45,7 @@ pid_t vt_child_fork(void)
 
 static bool has_ended(pid_t pid)
 {
-	siginfo_t info = {0};
+	siginfo_t info = {};
 	return waitid(P_PID, (id_t)pid, &info, WEXITED | WNOHANG | WNOWAIT) != 0 ||
 	       info.si_pid != 0;
 }

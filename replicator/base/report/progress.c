@@ -73,7 +73,7 @@ const char *vt_past_text(int64_t time, int64_t now, char out[VT_PAST_TEXT])
 {
 	const int64_t day_s = 86400;
 	char age[VT_DURATION_TEXT];
-	struct tm local = {0};
+	struct tm local = {};
 	localtime_r(&(time_t){time}, &local);
 	size_t len = strftime(out, VT_PAST_TEXT, "%F %R", &local);
 	if (now - time >= 2 * day_s)

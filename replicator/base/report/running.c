@@ -43,7 +43,7 @@ static time_t start_of(const char *dir, const char *file)
 	int fd = open(path, O_RDONLY | O_CLOEXEC | O_NOFOLLOW | O_NONBLOCK);
 	if (fd < 0)
 		return 0;
-	struct stat st = {0};
+	struct stat st = {};
 	long pid = 0;
 	if (fstat(fd, &st) == 0 && read(fd, text, sizeof text - 1) > 0)
 		pid = strtol(text, NULL, 10);

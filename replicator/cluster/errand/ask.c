@@ -75,7 +75,7 @@ static int get_reply(struct asking *a, int timeout_ms, struct vt_fail *fail)
 
 int errand_ask(const struct errand *errand, char **output, struct vt_fail *fail)
 {
-	struct errand_group own = {0};
+	struct errand_group own = {};
 	struct asking a = {.group = errand->group ? errand->group : &own,
 			   .msg = {.kind = ERRAND_CALL, .call = vt_random_u64()}};
 	snprintf(a.msg.host, sizeof a.msg.host, "%s", errand->host);
@@ -101,7 +101,7 @@ int errand_ask(const struct errand *errand, char **output, struct vt_fail *fail)
 
 int errand_ask_into(const struct errand *errand, char *out, size_t cap)
 {
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	char *output;
 	int code = errand_ask(errand, &output, &fail);
 	snprintf(out, cap, "%s", output ? output : fail.text);

@@ -17,11 +17,10 @@
 #define SEND_MS 10000 /* corosync takes nothing while it forms a ring */
 #define AGAIN_MS 50
 
-static void on_alarm(int signal_number)
+static void on_alarm([[maybe_unused]] int signal_number)
 {
 	static const char text[] =
 	    "vmtwin: corosync does not answer on this host; see `systemctl status corosync`\n";
-	(void)signal_number;
 	ssize_t ignored = write(STDERR_FILENO, text, sizeof text - 1);
 	(void)ignored;
 	_exit(1);

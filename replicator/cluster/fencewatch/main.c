@@ -69,10 +69,8 @@ static uint64_t later_ns(unsigned ms)
  * Most notifications only wake this process: the history is read again, whatever they contain. The
  * library gives its callbacks no context, so each dispatch is followed by a line.
  */
-static void on_notify(stonith_t *st, stonith_event_t *event)
+static void on_notify([[maybe_unused]] stonith_t *st, [[maybe_unused]] stonith_event_t *event)
 {
-	(void)st;
-	(void)event;
 }
 
 static void disconnect(struct watch *w)
@@ -94,9 +92,8 @@ static void lost(struct watch *w)
 /* This is static because the library gives its callbacks no context. */
 static struct vt_fence_live live;
 
-static void on_fence(stonith_t *st, stonith_event_t *event)
+static void on_fence([[maybe_unused]] stonith_t *st, stonith_event_t *event)
 {
-	(void)st;
 	if (event && event->result != 0 && event->target)
 		dprintf(STDOUT_FILENO, VT_FENCE_FAILED "%.*s\n", VT_HOST_NAME_MAX, event->target);
 	if (event && event->result == 0 && vt_fence_heard(&live, event->target, event->action) < 0)

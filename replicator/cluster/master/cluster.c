@@ -315,10 +315,9 @@ static void on_change(void *ctx, uint64_t member, enum vt_cpg_change how)
 		master_send_status(unit); /* the newcomer knows nothing yet */
 }
 
-static int32_t on_event(int32_t fd, int32_t events, void *data)
+static int32_t on_event([[maybe_unused]] int32_t fd, int32_t events, void *data)
 {
 	struct master *m = data;
-	(void)fd;
 	(void)events; /* a hang-up shows in the dispatch */
 	if (m->closing || !master_refresh_quorum(m))
 		return 0;
@@ -420,11 +419,10 @@ static void on_proof_due(void *data)
 /* ---- joining ---- */
 
 /* corosync's calls have no timeouts, so a corosync that hangs would hang the master (S7). */
-static void on_alarm(int signal_number)
+static void on_alarm([[maybe_unused]] int signal_number)
 {
 	static const char text[] =
 	    "vmtwind: corosync hangs in a call; ending, to be started again\n";
-	(void)signal_number;
 	ssize_t ignored = write(STDERR_FILENO, text, sizeof text - 1);
 	(void)ignored;
 	_exit(1);
@@ -453,7 +451,7 @@ static int open_all(struct master *m, struct vt_fail *fail)
 static void on_cluster_due(void *data)
 {
 	struct master *m = data;
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	m->cluster_timer = 0;
 	alarm(MASTER_CLUSTER_CALL_S);
 	int rc = open_all(m, &fail);

@@ -178,7 +178,7 @@ static void end_restart(struct master_unit *unit)
 static void on_restart_overdue(void *data)
 {
 	struct master_unit *unit = data;
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	struct vt_kv start;
 	unit->restart_timer = 0;
 	unit->restarting = false;
@@ -303,7 +303,7 @@ static bool answer_down(struct master_unit *unit, struct vt_ipcs_conn *conn, con
 	if (unit->state != MASTER_DOWN)
 		return false;
 	if (master_unit_alive(unit)) { /* someone else started it, or it is an old one */
-		struct vt_fail fail = {0};
+		struct vt_fail fail = {};
 		if (master_unit_start(unit, NULL, &fail) == 0)
 			return false;
 		reply_to(conn, -EIO, fail.text);
@@ -346,7 +346,7 @@ static bool answer_own(struct master *m, struct vt_ipcs_conn *conn, const char *
 static void on_request(void *ctx, struct vt_ipcs_conn *conn, const struct vt_kv *kv)
 {
 	struct master *m = ctx;
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	const char *cmd = vt_kv_get(kv, "cmd");
 	const char *name = vt_kv_get(kv, "unit");
 	if (cmd && answer_own(m, conn, cmd, kv))

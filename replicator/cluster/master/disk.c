@@ -155,7 +155,7 @@ static void recall(struct master_unit *unit)
 	if (d->worker == MASTER_DISMISSED && unit->state == MASTER_DOWN &&
 	    !unit->m->end.under_way) {
 		d->worker = MASTER_RECALLED;
-		master_unit_start(unit, NULL, &(struct vt_fail){0});
+		master_unit_start(unit, NULL, &(struct vt_fail){});
 	} else if (unit->has_status || unit->state == MASTER_DOWN) {
 		d->worker = MASTER_KEPT;
 	}

@@ -61,10 +61,8 @@ static bool take_unwritten(struct master *m, bool deleted, FILE *out)
 	return any;
 }
 
-static void on_written(struct master *m, void *arg, int result)
+static void on_written(struct master *, void *, int result)
 {
-	(void)m;
-	(void)arg;
 	vt_log(VT_DEBUG, NULL, "%s has written node attributes, with result %d", CIBADMIN, result);
 }
 
@@ -103,10 +101,9 @@ static void write_all(struct master *m)
 }
 
 /* Only the DC knows whether Pacemaker is idle. It is found by asking the nodes in turn. */
-static void on_controller(struct master *m, void *arg, int result)
+static void on_controller(struct master *m, void *, int result)
 {
 	char state[1024] = "";
-	(void)arg;
 	if (result == 0)
 		master_run_read(m, "rest", state, sizeof state);
 	master_run_remove(m, "rest");

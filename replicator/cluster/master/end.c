@@ -43,9 +43,8 @@ static void kill_worker(const struct master_unit *unit)
 		kill(unit->child, SIGKILL);
 }
 
-static void on_vm_gone(struct master *m, void *arg, int result)
+static void on_vm_gone(struct master *m, void *, int result)
 {
-	(void)arg;
 	(void)result; /* the program has logged its own result */
 	m->end.vms--;
 }

@@ -12,11 +12,9 @@ static struct master_helper helper = {.fd = -1};
 static qb_loop_timer_handle timer;
 
 /* The helper sends nothing, so the only event is that its socket closes. */
-static int32_t on_packet(int32_t fd, int32_t revents, void *data)
+static int32_t on_packet([[maybe_unused]] int32_t fd, [[maybe_unused]] int32_t revents, void *data)
 {
 	char nothing;
-	(void)fd;
-	(void)revents;
 	master_helper_receive(data, &helper, &nothing, sizeof nothing);
 	return 0;
 }

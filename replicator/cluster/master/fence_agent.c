@@ -117,7 +117,7 @@ void master_fencing_lease(struct master *m, uint32_t id, uint32_t lease_ms)
 static void add_unit(struct master_leases *l, struct master_unit *unit)
 {
 	static struct vt_unitconf conf; /* large; the unit's own is not touched */
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	bool runs = unit->state != MASTER_DOWN;
 	long agreed = unit->has_status ? vt_kv_long(&unit->status.kv, "lease_ms", 0) : 0;
 	int rc = vt_unitconf_load(&conf, unit->m->unit_dir, unit->name, &fail);
@@ -171,8 +171,8 @@ const struct master_leases *master_leases(struct master *m)
  */
 static void refresh_timing(struct master *m, uint64_t now)
 {
-	struct vt_cluster_timing t = {0};
-	struct vt_fail fail = {0};
+	struct vt_cluster_timing t = {};
+	struct vt_fail fail = {};
 	if (m->vote.votes_ns && now - m->vote.votes_ns < MASTER_LEASES_MS * VT_NS_PER_MS)
 		return;
 	if (!master_corosync_answers(m))

@@ -91,12 +91,10 @@ static void take_line(struct master *m, const char *line, size_t len)
 		master_publish_all(m); /* Pacemaker came back */
 }
 
-static int32_t on_watcher(int32_t fd, int32_t events, void *data)
+static int32_t on_watcher([[maybe_unused]] int32_t fd, [[maybe_unused]] int32_t events, void *data)
 {
 	char line[VT_FENCE_LINE_MAX];
 	struct master *m = data;
-	(void)fd;
-	(void)events;
 	ssize_t n = master_helper_receive(m, &m->watcher.helper, line, sizeof line);
 	size_t word = strlen(VT_FENCE_FAILED);
 	if (n > (ssize_t)word && memcmp(line, VT_FENCE_FAILED, word) == 0) {

@@ -99,9 +99,8 @@ void master_queue_clear(struct master_queue *q)
 		master_queue_pop(q);
 }
 
-static int32_t on_child_signal(int32_t signal_number, void *data)
+static int32_t on_child_signal([[maybe_unused]] int32_t signal_number, void *data)
 {
-	(void)signal_number;
 	master_reap(data);
 	return 0;
 }
@@ -233,7 +232,7 @@ static int parse(struct master *m, int argc, char **argv)
 
 static int run(struct master *m)
 {
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	signal(SIGPIPE, SIG_IGN);
 	vt_reset_sigchld();
 	m->loop = qb_loop_create(); /* the first one: ipc/server.c relies on libqb's default */

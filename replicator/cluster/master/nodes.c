@@ -35,9 +35,9 @@ static void own_name(char *out, size_t cap)
 static void keep_places(struct master *m, const struct vt_nodes *now)
 {
 	static struct master_seen seen[VT_NODES_MAX];
-	struct master_missing missing[VT_NODES_MAX] = {0};
-	struct master_absence absence[VT_NODES_MAX] = {0};
-	uint64_t heard_ns[VT_NODES_MAX] = {0}, bad_message_ns[VT_NODES_MAX] = {0};
+	struct master_missing missing[VT_NODES_MAX] = {};
+	struct master_absence absence[VT_NODES_MAX] = {};
+	uint64_t heard_ns[VT_NODES_MAX] = {}, bad_message_ns[VT_NODES_MAX] = {};
 	memset(seen, 0, sizeof seen);
 	for (unsigned i = 0; i < now->count; i++) {
 		const struct vt_node *old = vt_nodes_by_id(&m->nodes, now->node[i].id);
@@ -110,7 +110,7 @@ const struct vt_node *master_nodes_peer(struct master *m, const char *name)
 static void follow(struct master *m)
 {
 	static struct vt_nodes now; /* large */
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	now = m->nodes_helper.reported;
 	if (!vt_nodes_by_id(&now, m->self_node)) {
 		vt_log(VT_WARN, NULL,
@@ -143,13 +143,11 @@ static void on_overdue(void *data)
 	master_helper_kill(&m->nodes_helper.helper); /* continues in master_nodes_child_ended() */
 }
 
-static int32_t on_packet(int32_t fd, int32_t events, void *data)
+static int32_t on_packet([[maybe_unused]] int32_t fd, [[maybe_unused]] int32_t events, void *data)
 {
 	static char packet[VT_NODES_PACKET_MAX];
 	static struct vt_nodes reported;
 	struct master *m = data;
-	(void)fd;
-	(void)events;
 	ssize_t n = master_helper_receive(m, &m->nodes_helper.helper, packet, sizeof packet);
 	if (n <= 0 || vt_nodes_decode(&reported, packet, (size_t)n) < 0)
 		return 0;

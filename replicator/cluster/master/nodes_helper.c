@@ -128,7 +128,7 @@ static bool worth_waiting(struct nodes_reporter *t)
 /* Reads corosync's node list, or records why it cannot be read. */
 static void read_nodes(struct nodes_reporter *t)
 {
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	int rc = 0;
 	if (!t->watch)
 		rc = vt_nodes_feed_open(&t->watch, &fail);

@@ -45,9 +45,8 @@ static int run(struct master *m, bool correct, master_job_done done)
 	return master_job_ask(m, query, MASTER_PUBLISH_TIMEOUT_MS, done, NULL);
 }
 
-static void on_touched(struct master *m, void *arg, int result)
+static void on_touched(struct master *m, void *, int result)
 {
-	(void)arg;
 	if (result == 0) /* the attribute was created, or deleted again */
 		m->pending_touch =
 		    m->pending_touch == MASTER_TOUCH_MAKE ? MASTER_TOUCH_DELETE : MASTER_TOUCH_NONE;
@@ -72,9 +71,8 @@ static bool touch(struct master *m)
 	       master_job_start(m, argv, MASTER_PUBLISH_TIMEOUT_MS, on_touched, NULL) == 0;
 }
 
-static void on_corrected(struct master *m, void *arg, int result)
+static void on_corrected(struct master *m, void *, int result)
 {
-	(void)arg;
 	m->pending_polls = result == 0 ? 0 : 1; /* the next poll shows if it is gone */
 	if (result == 0) {
 		vt_log(VT_WARN, NULL,
@@ -95,9 +93,8 @@ static void on_corrected(struct master *m, void *arg, int result)
 	schedule_next_poll(m);
 }
 
-static void on_polled(struct master *m, void *arg, int result)
+static void on_polled(struct master *m, void *, int result)
 {
-	(void)arg;
 	if (result != 0 && m->pending_polls > 0) {
 		vt_log(VT_NOTICE, NULL,
 		       "Pacemaker had this host in the state 'pending' for a while; it is asked to "

@@ -259,13 +259,11 @@ static void take_verdict(struct master_unit *unit, const struct vt_kv *kv)
 	log_change(unit, unit->m->self_name, &now, &e->logged[0]);
 }
 
-static int32_t on_packet(int32_t fd, int32_t revents, void *data)
+static int32_t on_packet([[maybe_unused]] int32_t fd, [[maybe_unused]] int32_t revents, void *data)
 {
 	struct master *m = data;
 	char packet[VT_KV_MAX];
 	struct vt_kv kv;
-	(void)fd;
-	(void)revents;
 	ssize_t n = master_helper_receive(m, &m->readiness->judge, packet, sizeof packet);
 	if (n <= 0 || vt_kv_decode(&kv, packet, (size_t)n) != 0 || !vt_kv_get(&kv, "unit"))
 		return 0;

@@ -108,7 +108,7 @@ static bool watchdog_fits(struct master *m)
 
 static void open_watchdog(struct master *m)
 {
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	if (!m->guard.path[0] || m->guard.fd >= 0 || !watchdog_fits(m))
 		return;
 	int fd = vt_watchdog_open(m->guard.path, m->guard.watchdog_ms, &fail);
@@ -130,7 +130,7 @@ static void adopt_watchdog(struct master *m)
 {
 	char device[VT_WATCHDOG_PATH_MAX] = "";
 	uint32_t ms = 0;
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	bool file_bad = m->witness.problem[0] != '\0';
 	if (!kept_watchdog(m, device, &ms))
 		return;
@@ -277,10 +277,9 @@ void master_guard_corosync_lost(struct master *m)
 	disarm(m);
 }
 
-static int32_t on_shutdown_event(int32_t fd, int32_t events, void *data)
+static int32_t on_shutdown_event(int32_t fd, [[maybe_unused]] int32_t events, void *data)
 {
 	struct master *m = data;
-	(void)events;
 	if (vt_shutdown_dispatch(m->guard.shutdown) < 0)
 		qb_loop_poll_del(m->loop, fd); /* corosync is gone, as the group reports too */
 	return 0;

@@ -235,11 +235,10 @@ static void schedule_next_poll(struct master *m)
 	schedule_poll(m, absent ? FIRST_MS : TICK_MS);
 }
 
-static void on_simulated(struct master *m, void *arg, int result)
+static void on_simulated(struct master *m, void *, int result)
 {
 	char *graph = take_output(m, "graph"), *report = take_output(m, "report");
 	bool usable = result == 0 && graph && report;
-	(void)arg;
 	if (usable) {
 		for (unsigned i = 0; m->stall.stuck && i < m->nodes.count; i++)
 			judge_absence(m, i, graph);
@@ -289,11 +288,10 @@ static bool may_be_stuck(const char *state, bool elected)
 	       (elected && (strstr(state, "S_INTEGRATION") || strstr(state, "S_FINALIZE_JOIN")));
 }
 
-static void on_controller(struct master *m, void *arg, int result)
+static void on_controller(struct master *m, void *, int result)
 {
 	char state[1024] = "";
 	bool stuck = false;
-	(void)arg;
 	if (result == 0)
 		master_run_read(m, "controller", state, sizeof state);
 	master_run_remove(m, "controller");

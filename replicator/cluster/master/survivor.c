@@ -78,9 +78,8 @@ long master_survivor_left_s(const struct master *m)
 				    .struck = s->struck});
 }
 
-static void on_unblocked(struct master *m, void *arg, int result)
+static void on_unblocked(struct master *m, void *, int result)
 {
-	(void)arg;
 	if (result != 0) {
 		m->survivor.newest = false;
 		master_log_to_units(m, peer_name(m),
@@ -154,10 +153,9 @@ static void log_wait(struct master *m)
 				    peer, reason_to_wait(m), peer, peer);
 }
 
-static void on_inspected(struct master *m, void *arg, int result)
+static void on_inspected(struct master *m, void *, int result)
 {
 	struct master_survivor *s = &m->survivor;
-	(void)arg;
 	s->inspected = true;
 	s->newest = result == 0;
 	s->struck = access(MARK_PATH, F_OK) == 0;
@@ -177,9 +175,8 @@ static void unmark(struct master_survivor *s)
 	s->unmarked = true;
 }
 
-static void on_vote_back(struct master *m, void *arg, int result)
+static void on_vote_back(struct master *m, void *, int result)
 {
-	(void)arg;
 	if (result == 0 && unlink(VT_VOTE_ASIDE) == 0)
 		vt_log(VT_NOTICE, NULL, "%s is back: the quorum device's vote counts again",
 		       peer_name(m));

@@ -133,7 +133,7 @@ bool master_unit_alive(struct master_unit *unit)
 
 void master_unit_load_conf(struct master_unit *unit)
 {
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	int rc = vt_unitconf_load(&unit->conf, unit->m->unit_dir, unit->name, &fail);
 	unit->has_conf = rc == 0;
 	if (rc == 0 && unit->conf_error != 0)

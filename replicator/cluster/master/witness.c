@@ -124,14 +124,12 @@ static void on_overdue(void *data)
 		master_helper_kill(&w->prober); /* continues in master_witness_child_ended() */
 }
 
-static int32_t on_prober(int32_t fd, int32_t events, void *data)
+static int32_t on_prober([[maybe_unused]] int32_t fd, [[maybe_unused]] int32_t events, void *data)
 {
 	char line[VT_WITNESS_LINE_MAX];
 	struct master *m = data;
 	struct master_witness *w = &m->witness;
 	struct vt_witness_report report;
-	(void)fd;
-	(void)events;
 	ssize_t n = master_helper_receive(m, &w->prober, line, sizeof line);
 	if (n > 0 && vt_witness_report_parse(&report, line, (size_t)n) == 0) {
 		if (vt_witness_reached(&w->conf, report.answered) && report.sent_ns > w->proof_ns &&
@@ -174,7 +172,7 @@ static void on_start_due(void *data)
 
 void master_witness_start(struct master *m)
 {
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	int rc = vt_hostconf_load(&m->host, m->host_conf, &fail);
 	m->witness.conf = m->host.witness;
 	if (rc < 0) {

@@ -122,10 +122,9 @@ static bool receive(struct master_unit *unit)
 	return true;
 }
 
-static int32_t on_socket(int32_t fd, int32_t events, void *data)
+static int32_t on_socket([[maybe_unused]] int32_t fd, int32_t events, void *data)
 {
 	struct master_unit *unit = data;
-	(void)fd;
 	if (unit->detach)
 		return 0;
 	if (events & POLLOUT)

@@ -236,7 +236,7 @@ static void read_failures(struct pacemaker_state *v, const xmlNode *failures, co
 		if (!vt_xml_is(n, "failure"))
 			continue;
 		struct pacemaker_failure *f = &v->failure[v->failures++];
-		*f = (struct pacemaker_failure){0};
+		*f = (struct pacemaker_failure){};
 		long code = strtol(vt_xml_attr(n, "exitcode"), NULL, 10);
 		read_key(f, n);
 		COPY(f->node, n, "node");

@@ -8,6 +8,7 @@
  * It exits with 0 when the other end closes the socket, with 1 if the socket fails, and with 2 on a
  * usage error.
  */
+#include <assert.h>
 #include <getopt.h>
 #include <poll.h>
 #include <signal.h>
@@ -17,7 +18,7 @@
 #include "protocol/system/probe.h"
 
 enum { ROUND_MS = 1000, ANSWER_MS = 900 };
-_Static_assert(ANSWER_MS < ROUND_MS, "a round has ended before the next one begins");
+static_assert(ANSWER_MS < ROUND_MS, "a round has ended before the next one begins");
 
 /* Waits for the next round. Returns false if vmtwind has closed the socket. */
 static bool wait_until(int fd, uint64_t due_ns)
@@ -52,8 +53,8 @@ static int probe_for_ever(int fd, const struct vt_witness_conf *conf)
 int main(int argc, char **argv)
 {
 	static const struct option options[] = {{"fd", required_argument, NULL, 'f'}, {0}};
-	struct vt_witness_conf conf = {0};
-	struct vt_fail fail = {0};
+	struct vt_witness_conf conf = {};
+	struct vt_fail fail = {};
 	int fd = -1;
 	vt_log_setup("vmtwin-witness", VT_INFO);
 	for (int c; (c = getopt_long(argc, argv, "", options, NULL)) != -1;) {

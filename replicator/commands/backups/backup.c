@@ -70,7 +70,7 @@ static bool may_prune(const struct backup *b)
 /* Tries to remove the cause of `error`. Returns true if a second attempt may succeed. */
 static bool clear_the_way(struct backup *b, int error)
 {
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	if (error == -EUCLEAN && b->reading.damage != VT_DAMAGE_INSIDE)
 		return backup_read_back_and_report(b, true);
 	/*
@@ -91,7 +91,7 @@ static bool clear_the_way(struct backup *b, int error)
 
 static void prune(struct backup *b)
 {
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	struct backup_vm vm = {.unit = b->unit};
 	memcpy(vm.uuid, b->save.point.uuid, sizeof vm.uuid);
 	if (backup_prune(&b->repository, &vm, &fail) == 0)
@@ -106,7 +106,7 @@ static void prune(struct backup *b)
 static enum exit_code save_here(struct backup *b, const struct vt_unitconf *unit)
 {
 	char took[VT_DURATION_TEXT];
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	const struct backup_vm vm = backup_vm_of(b->unit);
 	int rc = backup_list_and_check_if_due(b, &fail);
 	if (rc == 0 && b->if_due && has_fresh_point(b))
@@ -160,7 +160,7 @@ static bool enter(struct backup *b, enum exit_code *code)
 static enum exit_code back_up(struct backup *b, const char *name, bool named)
 {
 	struct vt_unitconf conf;
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	struct status_overview overview;
 	b->job.subject = name;
 	b->job.changed = false;
@@ -209,7 +209,7 @@ static enum exit_code back_up(struct backup *b, const char *name, bool named)
 /* Reassesses and compacts the whole repository, which is done once for all units. */
 static void finish(struct backup *b)
 {
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	b->job.subject = b->unit;
 	int rc = backup_take_turn(b, b->unit, &fail);
 	if (rc == 0 && backup_reassess(b) && b->has_pruned && may_prune(b))
@@ -239,7 +239,7 @@ static enum exit_code back_up_units(struct backup *b, const char *unit)
 /* Prints two lines: the digest of the settings or "none", and then what is wrong, if anything. */
 static enum exit_code probe(struct backup_repository *r)
 {
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	char digest[VT_HASH_MAX] = "";
 	int rc = backup_conf_load(&r->conf, VT_BACKUP_CONF, &fail);
 	if (rc == 0) {
@@ -253,7 +253,7 @@ static enum exit_code probe(struct backup_repository *r)
 enum exit_code backup_command(const struct vt_call *call)
 {
 	static struct backup b; /* its lists last until the command ends */
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	if (gate_open(&b.job, call, VT_JOB_BACKUP) != EX_DONE)
 		return EX_BAD_USAGE;
 	if (!call->unit)

@@ -157,7 +157,7 @@ static bool report(struct backup *b, int rc, const struct vt_fail *fail)
 bool backup_read_back_and_report(struct backup *b, bool all)
 {
 	char took[VT_DURATION_TEXT];
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	b->began_ns = vt_boottime_ns();
 	printf("reading back what is saved in %s\n", b->repository.conf.shown);
 	int rc = backup_read_back(&b->repository, &b->reading, all, &fail);
@@ -170,7 +170,7 @@ bool backup_read_back_and_report(struct backup *b, bool all)
 
 bool backup_assess_and_report(struct backup *b)
 {
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	return report(b, backup_assess(&b->repository, &b->reading, &fail), &fail);
 }
 
@@ -237,7 +237,7 @@ int backup_list_and_check_if_due(struct backup *b, struct vt_fail *fail)
 /* Returns an exit code. After EX_DONE, end_check() must follow. */
 static enum exit_code begin_check(struct backup *b)
 {
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	if (backup_take_turn(b, b->unit_count > 0 ? b->units[0] : "", &fail) < 0)
 		return vt_error(EX_FAILED, "%s", fail.text);
 	load_reading(b);
@@ -253,7 +253,7 @@ static enum exit_code end_check(struct backup *b, enum exit_code code)
 
 enum exit_code backup_check(struct backup *b, bool deletes)
 {
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	enum exit_code code = begin_check(b);
 	if (code != EX_DONE)
 		return code;
@@ -268,7 +268,7 @@ enum exit_code backup_check(struct backup *b, bool deletes)
 
 enum exit_code backup_list_and_delete(struct backup *b, const char *what, bool yes)
 {
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	enum exit_code code = begin_check(b);
 	if (code != EX_DONE)
 		return code;
@@ -284,7 +284,7 @@ enum exit_code backup_list_and_delete(struct backup *b, const char *what, bool y
 
 static enum exit_code list_and_repair(struct backup *b, const struct backup_consent *consent)
 {
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	int rc = rescue_finish(&b->repository, &fail);
 	if (rc == 0)
 		rc = list(b, &fail);

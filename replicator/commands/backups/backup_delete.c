@@ -13,7 +13,7 @@ static bool is_named(const struct backup_point *p, const char *what)
 
 static enum exit_code give_up_missing(struct backup *b, bool yes)
 {
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	if (!b->misses_points) {
 		puts("no backup is missing");
 		return EX_DONE;
@@ -59,7 +59,7 @@ static bool leaves_none(const struct backup_points *points, const char *what, co
 
 enum exit_code backup_delete_named(struct backup *b, const char *what, bool yes)
 {
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	struct backup_repository *r = &b->repository;
 	if (strcmp(what, "missing") == 0)
 		return give_up_missing(b, yes);

@@ -129,7 +129,7 @@ static enum exit_code try_from_other_host(struct job *job)
 
 static enum exit_code set_up(struct backup *b, const struct wish *wish)
 {
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	if (share_before_change(&b->job, SETTINGS_OF_BACKUPS) != EX_DONE)
 		return EX_FAILED;
 	if (change(&b->repository, wish, &fail) < 0)

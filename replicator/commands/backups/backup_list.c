@@ -42,7 +42,7 @@ static void print_table(const struct backup_points *points)
 	       "POINT");
 	for (size_t i = 0; i < points->count; i++) {
 		const struct backup_point *p = &points->point[i];
-		struct tm local = {0};
+		struct tm local = {};
 		char when[32];
 		localtime_r(&p->moment, &local);
 		strftime(when, sizeof when, "%F %T", &local);
@@ -54,7 +54,7 @@ static void print_table(const struct backup_points *points)
 
 enum exit_code backup_print_list(struct backup_repository *r, const char *unit, bool json)
 {
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	struct backup_vm vm;
 	size_t namesakes = 0;
 	if (backup_list(r, &fail) < 0)

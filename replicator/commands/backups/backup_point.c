@@ -99,7 +99,7 @@ static char *secrets_of_primary(const struct backup *b)
 	g_autofree char *encrypted = NULL;
 	job_find_primary(&where);
 	if (!where.primary[0] || errand_ask(ERRAND(where.primary, "show-secrets", b->unit),
-					    &encrypted, &(struct vt_fail){0}) != 0)
+					    &encrypted, &(struct vt_fail){}) != 0)
 		return NULL;
 	return errand_decrypt(VT_AUTHKEY, encrypted);
 }
@@ -195,7 +195,7 @@ static bool reads_back(const struct backup *b)
 int backup_make_point(struct backup *b, const struct vt_unitconf *unit, struct vt_fail *fail)
 {
 	const struct backup_conf *conf = &b->repository.conf;
-	struct vt_fail ended = {0};
+	struct vt_fail ended = {};
 	int rc = check_restored(VT_WORD("%s/data", unit->store), fail);
 	if (rc == 0)
 		rc = open_view(b, unit, fail);

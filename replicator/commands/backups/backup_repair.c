@@ -26,7 +26,7 @@ static enum exit_code engine_failed(const struct vt_fail *fail)
 static enum exit_code need_owners(const struct backup_repository *r,
 				  const struct backup_consent *consent, size_t *foreign_archives)
 {
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	if (backup_count_foreign(r, foreign_archives, &fail) < 0)
 		return engine_failed(&fail);
 	if (*foreign_archives > 0 && !consent->shared)
@@ -42,7 +42,7 @@ static enum exit_code need_owners(const struct backup_repository *r,
 static enum exit_code confirm(const struct backup_repository *r,
 			      const struct backup_consent *consent)
 {
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	if (backup_confirm("repository", r->conf.shown, consent->yes) != EX_DONE)
 		return EX_FAILED;
 	/* The turn may have ended while the person was thinking. */
@@ -67,7 +67,7 @@ enum exit_code backup_rescue(struct backup *b, bool listed, const struct backup_
 {
 	struct backup_repository *r = &b->repository;
 	struct rescue plan;
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	printf("searching %s for files that cannot be read\n", r->conf.shown);
 	if (rescue_plan(r, listed, &plan, &fail) < 0)
 		return vt_error(EX_FAILED, NOT_REPAIRED "%s", fail.text);
@@ -137,7 +137,7 @@ static enum exit_code repair(struct backup *b, const struct backup_consent *cons
 {
 	struct backup_repository *r = &b->repository;
 	struct backup_repair plan = {.bad_files = 0};
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	if (r->unreadable)
 		return vt_error(EX_FAILED,
 				NOT_REPAIRED
@@ -169,7 +169,7 @@ static enum exit_code repair(struct backup *b, const struct backup_consent *cons
 /* Files that were absent during an earlier repair may be back. */
 static enum exit_code reindex(struct backup *b)
 {
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	if (backup_reindex(&b->repository, &fail) < 0)
 		return engine_failed(&fail);
 	return EX_DONE;
@@ -233,7 +233,7 @@ static int delete_points(struct backup *b, struct vt_fail *fail)
 
 enum exit_code backup_delete_damaged(struct backup *b)
 {
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	if (b->reading.damage <= VT_DAMAGE_HEALED)
 		return vt_error(EX_FAILED, "no backup is known to lack data, so none was deleted; "
 					   "run `vmtwin backup --check`");

@@ -13,14 +13,14 @@ void backup_exchange_rolls(struct backup *b)
 		return;
 	g_autofree char *own = backup_roll_text();
 	g_autofree char *theirs = NULL;
-	if (errand_ask(ERRAND(job->other, "roll", "", .text = own), &theirs,
-		       &(struct vt_fail){0}) == 0)
+	if (errand_ask(ERRAND(job->other, "roll", "", .text = own), &theirs, &(struct vt_fail){}) ==
+	    0)
 		backup_roll_merge(theirs);
 }
 
 void backup_call_roll(struct backup *b)
 {
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	struct vt_outcome outcome = {.time = time(NULL)};
 	backup_exchange_rolls(b);
 	/* A point that cannot be listed is damage, and is reported as that. */

@@ -60,9 +60,8 @@ static enum exit_code parse_options(const struct vt_call *call, struct drill_opt
 
 static volatile sig_atomic_t interrupted;
 
-static void on_signal(int number)
+static void on_signal([[maybe_unused]] int number)
 {
-	(void)number;
 	interrupted = 1;
 }
 

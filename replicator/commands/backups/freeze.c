@@ -61,7 +61,7 @@ static bool claim(const char *unit, int handle, long ticket)
 /* Call it with the mark, which a move that begins later sees. */
 static enum exit_code check_guest(const char *unit, virDomainPtr dom)
 {
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	if (vt_moving_is_locked(unit, NULL))
 		return vt_error(EX_FAILED, "%s: it is moving", unit);
 	if (vm_agent_check_thawed(dom, &fail) < 0)
@@ -75,7 +75,7 @@ static enum exit_code freeze(const char *unit, virDomainPtr dom, long ticket)
 	signal(SIGTERM, on_signal);
 	signal(SIGINT, on_signal);
 	signal(SIGHUP, on_signal);
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	int handle = vm_quiesce_mark(unit);
 	if (handle < 0)
 		return vt_error(EX_FAILED,

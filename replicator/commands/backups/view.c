@@ -83,7 +83,7 @@ static enum exit_code need_host(struct job *job)
 static enum exit_code show(struct job *job, const struct vt_call *call, uint64_t bytes_per_s)
 {
 	struct vt_unitconf conf;
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	struct view v;
 	if (vt_unitconf_load(&conf, VT_UNIT_DIR, call->unit, &fail) < 0)
 		return job_fail(job, "%s", fail.text);
@@ -107,7 +107,7 @@ static enum exit_code show(struct job *job, const struct vt_call *call, uint64_t
 static enum exit_code run_in_backup(struct backup_view *v, const char *unit,
 				    const char *const *words)
 {
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	enum exit_code code = run_in(BACKUP_VIEW_FOLDER, words);
 	signal(SIGINT, SIG_DFL);
 	if (backup_view_check(v, code != EX_DONE, &fail) < 0)
@@ -121,7 +121,7 @@ static enum exit_code run_in_backup(struct backup_view *v, const char *unit,
 
 static enum exit_code show_backup(const struct vt_call *call)
 {
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	static struct backup_view v; /* large */
 	int points = call->arguments - 1 - call->after_dashes;
 	if (call->after_dashes == 0 || points < 0 || points > 1)

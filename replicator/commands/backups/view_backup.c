@@ -108,7 +108,7 @@ static int add_disk(const struct vt_layer *top, struct vt_fail *fail)
 /* A disk that cannot be shown fails the view only at its end, so that the others can be read. */
 static void add_disks(struct backup_view *v)
 {
-	struct vt_fail why = {0};
+	struct vt_fail why = {};
 	const char *directory = v->conf.directory;
 	RECORDS_AUTO struct records *records = records_of_unit(&v->conf, directory, NULL);
 	g_autofree char *xml = records_next_definition(records, &why);
@@ -147,7 +147,7 @@ static int add_files(const char *directory, struct vt_fail *fail)
 
 static int check_reads(const struct backup_view *v, bool suspected, struct vt_fail *fail)
 {
-	struct vt_fail why = {0};
+	struct vt_fail why = {};
 	if (backup_mount_check(&v->mount, suspected, &why) < 0)
 		return vt_fail(fail, why.code, "%s cannot be read: %s", v->point.name, why.text);
 	return 0;

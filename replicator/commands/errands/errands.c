@@ -19,9 +19,8 @@
 #define NOT_OF_PAIR "only the unit's two hosts may ask for this"
 
 /* Only shows that this host answers. Release 0.5.0 asks before it configures moves or pauses. */
-static enum exit_code affirm(struct errand_task *t)
+static enum exit_code affirm(struct errand_task *)
 {
-	(void)t;
 	return EX_DONE;
 }
 
@@ -144,7 +143,7 @@ static bool is_of_any_pair(struct errand_task *t, uint32_t sender, bool first)
 
 static enum exit_code read_unit(struct errand_task *t, bool new_unit)
 {
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	const char *unit = t->request->unit;
 	const char *path = VT_UNIT_FILE(t->self->unit_dir, unit);
 	int rc = vt_read_file(path, t->file, sizeof t->file, &fail);

@@ -56,7 +56,7 @@ static void on_message(void *ctx, uint64_t sender, const struct errand_msg *msg)
 {
 	struct server *s = ctx;
 	struct errand_msg answer = {.call = msg->call};
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	if (strcmp(msg->host, s->self.name) != 0)
 		return;
 	if (msg->kind == ERRAND_CALL) {
@@ -76,7 +76,7 @@ static void on_message(void *ctx, uint64_t sender, const struct errand_msg *msg)
 int main(int argc, char **argv)
 {
 	static struct server s = {.group = {.message = on_message, .ctx = &s}}; /* large */
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	vt_log_setup("vmtwin-errands", VT_INFO);
 	if (argc != 4 || strcmp(argv[1], "--fd") != 0) {
 		fputs("vmtwin-errands is started by vmtwind\n", stderr);

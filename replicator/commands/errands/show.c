@@ -83,8 +83,7 @@ enum exit_code errand_show_picture(struct errand_task *t)
 	return EX_DONE;
 }
 
-enum exit_code errand_show_installing(struct errand_task *t)
+enum exit_code errand_show_installing(struct errand_task *)
 {
-	(void)t;
 	return vt_is_installing() ? (enum exit_code)VT_INSTALLING_EXIT : EX_DONE;
 }

@@ -69,7 +69,7 @@ enum exit_code errand_try_create(struct errand_task *t)
 /* The request's text has lines of key=value. A worker reads its mode only if it is asked to. */
 enum exit_code errand_set(struct errand_task *t)
 {
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	struct vt_kv reply;
 	if (vt_unitfile_check_changes(t->request->text, &fail) < 0 ||
 	    vt_unitfile_set(t->self->unit_dir, t->conf.name, t->request->text, &fail) < 0)
@@ -110,7 +110,7 @@ enum exit_code errand_show_history(struct errand_task *t)
 
 enum exit_code errand_check_users(struct errand_task *t)
 {
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	if (tree_check_unused_by_others(t->conf.directory, t->conf.domain, &fail) < 0)
 		return errand_answer(t, EX_FAILED, fail.text);
 	return EX_DONE;

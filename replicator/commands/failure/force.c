@@ -87,7 +87,7 @@ static void print_next_steps(const char *unit, const struct vt_kv *facts)
 static enum exit_code force(const char *unit, bool yes)
 {
 	struct vt_kv facts, reply;
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	int rc = daemon_ask("explain", unit, NULL, 0, ANSWER_MS, &facts, &fail);
 	if (rc == -ENOENT)
 		return not_started(unit, &fail);

@@ -196,7 +196,7 @@ static char *undecided_xml(const struct forcing *f, GHashTable *decided)
 /* The other disks keep the images that they would start with, and none may be left unclear. */
 static enum exit_code plan(struct forcing *f)
 {
-	struct vt_fail why = {0};
+	struct vt_fail why = {};
 	struct records *r = f->records;
 	g_autoptr(GHashTable) decided = g_hash_table_new(g_str_hash, g_str_equal);
 	for (unsigned i = 0; i < f->images->len; i++)
@@ -221,7 +221,7 @@ static enum exit_code plan(struct forcing *f)
 /* Returns -EAGAIN if the records were changed while the operator was asked. */
 static int write_files(const struct forcing *f, const char *kept)
 {
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	struct records *r = f->records;
 	RECORDS_AUTO struct records *now = records_of_unit(&f->conf, f->conf.directory, NULL);
 	if (records_lock(now, LOCK_MS, &fail) < 0 || g_strcmp0(now->text, r->text) != 0)
@@ -280,7 +280,7 @@ static enum exit_code carry_out(const struct forcing *f)
 static bool is_primary(const struct forcing *f)
 {
 	struct vt_kv facts;
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	struct statvfs fs;
 	if (daemon_ask("explain", f->unit, NULL, 0, ANSWER_MS, &facts, &fail) == 0)
 		return strcmp(daemon_word(&facts, "role"), "primary") == 0;
@@ -291,7 +291,7 @@ static bool is_primary(const struct forcing *f)
 /* Returns an exit code, after printing the error if there is one. */
 static enum exit_code read_definition(struct forcing *f)
 {
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	if (vt_unitconf_load(&f->conf, VT_UNIT_DIR, f->unit, &fail) != 0)
 		return vt_error(EX_FAILED, "%s: %s" UNCHANGED, f->unit, fail.text);
 	if (!is_primary(f))

@@ -36,7 +36,7 @@ static const char *last_part(const char *path)
 static int check_fork(struct fork_job *j, enum fork_leftover left, struct vt_kv *facts,
 		      struct vt_fail *fail)
 {
-	struct vt_fail why = {0};
+	struct vt_fail why = {};
 	int rc = daemon_ask("explain", j->conf.name, NULL, 0, ANSWER_MS, facts, &why);
 	j->started = rc == 0;
 	if (rc != 0 && rc != -ENOENT && rc != -ECONNREFUSED)
@@ -73,7 +73,7 @@ static int check_fork(struct fork_job *j, enum fork_leftover left, struct vt_kv 
  */
 static int check_space(struct fork_job *j, struct vt_fail *fail)
 {
-	struct statvfs fs = {0};
+	struct statvfs fs = {};
 	char needed[32], there[32];
 	int rc = fork_tree_bytes(j->conf.store, &j->bytes);
 	if (rc == 0 && statvfs(j->conf.store, &fs) < 0)
@@ -100,7 +100,7 @@ static int check_space(struct fork_job *j, struct vt_fail *fail)
 static bool start_again(const struct fork_job *j)
 {
 	struct vt_kv reply;
-	struct vt_fail why = {0};
+	struct vt_fail why = {};
 	int rc = daemon_ask("start", j->conf.name, "restart", 1, START_MS, &reply, &why);
 	/* -ECANCELED means that Pacemaker or vmtwind has decided about the unit meanwhile. */
 	if (rc == 0 || rc == -ECANCELED || j->resumed)
@@ -118,7 +118,7 @@ static bool start_again(const struct fork_job *j)
 static int replace_store(struct fork_job *j, struct vt_fail *fail)
 {
 	struct vt_kv reply;
-	struct vt_fail why = {0};
+	struct vt_fail why = {};
 	int rc = 0;
 	if (j->started)
 		rc = daemon_ask("stop", j->conf.name, "restart_ms", RESTART_MS, STOP_MS, &reply,
@@ -209,7 +209,7 @@ static enum exit_code refuse(const struct fork_job *j, const struct vt_fail *fai
 
 static enum exit_code ask(struct fork_job *j)
 {
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	int left = check_all(j, true, &fail);
 	if (left < 0)
 		return refuse(j, &fail);
@@ -230,7 +230,7 @@ static void renew_genid(struct job *job)
 /* The mirror may have changed while a person was asked, so all is checked again. */
 static enum exit_code take_steps(struct job *job, struct fork_job *j, bool yes)
 {
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	struct status_names hosts = {.own = ""};
 	int left = check_all(j, yes, &fail);
 	if (left == -EPERM && j->started && job_resumed_phase(job)) {
@@ -278,7 +278,7 @@ static enum exit_code delete_branch(const struct fork_job *j, const char *name, 
 {
 	char path[DIR_PATH_MAX], size[32];
 	uint64_t bytes = 0;
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	if (fork_check_delete(j, name, path, &bytes, &fail) < 0)
 		return vt_error(EX_FAILED, "%s: %s", j->conf.name, fail.text);
 	fork_size_text(size, sizeof size, bytes);
@@ -296,7 +296,7 @@ static enum exit_code delete_branch(const struct fork_job *j, const char *name, 
 
 static enum exit_code list(struct fork_job *j, const struct args *a)
 {
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	enum fork_detail detail = FORK_RANGES;
 	if (a->brief)
 		detail = FORK_BRIEF;
@@ -316,7 +316,7 @@ static enum exit_code list(struct fork_job *j, const struct args *a)
 
 static enum exit_code export_file(const struct fork_job *j, const struct args *a)
 {
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	if (fork_export(j, a->export, a->output, &fail) < 0)
 		return vt_error(EX_FAILED, "%s: %s", j->conf.name, fail.text);
 	return EX_DONE;
@@ -340,9 +340,9 @@ static const char *wrong_options(const struct args *a)
 
 enum exit_code discard_fork_command(const struct vt_call *call)
 {
-	struct args a = {0};
-	struct fork_job j = {0};
-	struct vt_fail fail = {0};
+	struct args a = {};
+	struct fork_job j = {};
+	struct vt_fail fail = {};
 	a.even_so = vt_given(call, "even-so");
 	a.yes = vt_given(call, "yes");
 	a.list = vt_given(call, "list");

@@ -153,11 +153,10 @@ static int compare_one(struct compare *c, const char *name, const struct stat *b
 	return 0;
 }
 
-static int find_live_in_branch(struct compare *c, const char *name, const struct stat *live)
+static int find_live_in_branch(struct compare *c, const char *name, const struct stat *)
 {
 	struct stat st;
 	int rc = beneath_stat(c->branch, name, &st);
-	(void)live;
 	if (rc == -ENOENT || rc == -ENOTDIR || rc == -ELOOP) {
 		c->only_live++;
 		differs(c, name, ": only in the live copy");
@@ -227,7 +226,7 @@ int fork_compare(const struct fork_job *j, const char *branch, bool all)
 {
 	char data[DIR_PATH_MAX];
 	struct compare c = {.all = all};
-	uint64_t bytes[2] = {0};
+	uint64_t bytes[2] = {};
 	int rc = dir_join(data, branch, "data");
 	if (rc < 0)
 		return rc;

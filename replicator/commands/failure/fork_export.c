@@ -274,7 +274,7 @@ int fork_export(const struct fork_job *j, const char *what, const char *output,
 	int lock = fork_lock_kept(branch, LOCK_SH, fail); /* it is not deleted meanwhile */
 	if (lock == -EBUSY)
 		return lock;
-	struct vt_fail why = {0};
+	struct vt_fail why = {};
 	struct export x = {.output = output, .to = -1, .dir = -1, .fail = &why};
 	x.from = open_file(branch, slash + 1, &why);
 	if (x.from < 0) {

@@ -90,7 +90,7 @@ static void print_age(const struct fork_job *j, const char *path, const char *na
 	char data[DIR_PATH_MAX];
 	uint64_t bytes;
 	time_t changed = 0;
-	struct tm tm = {0};
+	struct tm tm = {};
 	const char *stamp = name + strlen(base_name(j->conf.store)) + strlen(".fork-");
 	if (strptime(stamp, "%Y%m%d-%H%M%S", &tm))
 		put_time("  discarded", timegm(&tm));

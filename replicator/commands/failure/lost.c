@@ -27,7 +27,7 @@ struct lost {
 
 static enum exit_code refresh_site(struct lost *l)
 {
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	int rc = status_inspect_mirrors(&l->site, "", &fail);
 	if (rc < 0)
 		return vt_error(ask_exit_code(rc), "%s", fail.text);

@@ -158,7 +158,7 @@ static bool count_alone(const char *host)
 /* The fencing comes first: with quorum, Pacemaker would begin one of its own and wait for that. */
 enum exit_code lost_confirm_fenced_and_gain_quorum(const char *host)
 {
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	if (pacemaker_confirm_fenced(host, &fail) < 0)
 		return vt_error(EX_FAILED,
 				"Pacemaker's fencer has not accepted that %s is off (%s); see `pcs "

@@ -57,7 +57,7 @@ static enum lost_plan plan_by_store(const struct status_unit *unit, char loss[LO
 	static struct core_state core; /* large */
 	struct vt_unitconf conf;
 	struct core_durable d;
-	struct tm tm = {0};
+	struct tm tm = {};
 	time_t when = 0;
 	char recorded[48];
 	int rc = vt_unitconf_load(&conf, VT_UNIT_DIR, unit->name, NULL);
@@ -122,7 +122,7 @@ void lost_fail_unit(struct lost_unit *u, const char *why)
 static void order(struct lost_unit *u, const char *verb, const char *done)
 {
 	struct vt_kv reply;
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	int rc = daemon_ask(verb, u->name, NULL, 0, FORCE_MS, &reply, &fail);
 	/* After -EBUSY or -EALREADY, the next poll shows what has happened. */
 	if (rc == 0)

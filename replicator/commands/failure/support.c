@@ -33,7 +33,7 @@ struct args {
 static void find_hosts(struct support_job *j)
 {
 	struct vt_kv reply;
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	struct utsname u;
 	uname(&u);
 	snprintf(j->host, sizeof j->host, "%s", u.nodename);
@@ -52,7 +52,7 @@ static void find_hosts(struct support_job *j)
 static int load(struct support_job *j, struct vt_fail *fail)
 {
 	char stamp[32];
-	struct vt_fail why = {0};
+	struct vt_fail why = {};
 	time_t now = time(NULL);
 	struct tm tm;
 	int rc = vt_unitconf_load(&j->conf, j->unit_dir, j->unit, &why);
@@ -242,7 +242,7 @@ static int report_missing_peer_part(const struct support_job *j, const char *why
 
 static int add_peer(const struct support_job *j, const struct args *a, struct vt_fail *fail)
 {
-	struct vt_fail why = {0};
+	struct vt_fail why = {};
 	int rc = 0;
 	if (a->local)
 		return 0;
@@ -307,7 +307,7 @@ static int make_archive(struct support_job *j, const struct args *a, const char 
 static enum exit_code support(struct support_job *j, const struct args *a)
 {
 	char output[DIR_PATH_MAX];
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	if (a->peer_archive && access(a->peer_archive, R_OK) != 0)
 		return vt_error(EX_FAILED, "--peer-archive %s: %s; nothing was written",
 				a->peer_archive, strerror(errno));
@@ -337,8 +337,8 @@ static enum exit_code support(struct support_job *j, const struct args *a)
 
 enum exit_code support_command(const struct vt_call *call)
 {
-	struct args a = {0};
-	struct support_job j = {0};
+	struct args a = {};
+	struct support_job j = {};
 	a.output = vt_value(call, "output", NULL);
 	a.peer_archive = vt_value(call, "peer-archive", NULL);
 	a.local = vt_given(call, "local");

@@ -86,10 +86,9 @@ bool support_keeps_libvirt(const char *line, const char *name)
 }
 
 /* QEMU's command line is left out, because it repeats the definition with its secrets. */
-bool support_keeps_qemu(const char *line, const char *name)
+bool support_keeps_qemu(const char *line, [[maybe_unused]] const char *name)
 {
 	size_t len = strcspn(line, "\n");
-	(void)name;
 	return (len == 0 || line[len - 1] != '\\') &&
 	       (strspn(line, "0123456789") == 4 || strncmp(line, "qemu", 4) == 0);
 }

@@ -98,7 +98,7 @@ static bool is_idle(const struct job *job, const char *host)
 static bool refresh_site(struct site *s)
 {
 	struct job *job = &s->job;
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	struct pacemaker_state *crm = pacemaker_ask(ANSWER_MS, &fail);
 	s->late = !crm && fail.code == PACEMAKER_LATE;
 	if (!crm)
@@ -286,7 +286,7 @@ static bool other_has_guests(const struct site *s)
 
 static void request_ups_power_cut(struct site *s)
 {
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	if (s->ups.program && !s->stay_off && ups_set_flag(&s->ups, &fail) < 0)
 		job_print(&s->job,
 			  "%s will not cut the power, because %s; if this host stays off, switch "
@@ -323,7 +323,7 @@ static enum exit_code power_off(struct site *s)
 		return see_it_through(s);
 	if (rc == 0 || rc == -ECHILD)
 		return EX_DONE;
-	struct vt_fail why = {0};
+	struct vt_fail why = {};
 	vt_fail(&why, -EIO, "%.*s", (int)strcspn(job->output, "\n"), job->output);
 	/* Another part may have started the power-off already. */
 	for (int i = 0; i < CALL_MS / JOB_POLL_MS; i++, poll(NULL, 0, JOB_POLL_MS))
@@ -383,7 +383,7 @@ static bool start_part(struct site *s, const char *host, struct vt_fail *fail)
 /* A host that does not answer may just have lost its power. Then this host continues alone. */
 static enum exit_code start_other_part(struct site *s)
 {
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	if (!s->other || start_part(s, s->other, &fail))
 		return EX_DONE;
 	for (uint64_t end_ns = vt_boottime_in_ms(NOTICE_MS); s->other && vt_boottime_ns() < end_ns;
@@ -398,7 +398,7 @@ static enum exit_code start_other_part(struct site *s)
 static void start_own_part(struct site *s)
 {
 	char left[32];
-	struct vt_fail ignored = {0};
+	struct vt_fail ignored = {};
 	if (s->job.crm && start_part(s, s->job.self, &ignored))
 		return;
 	snprintf(left, sizeof left, "%dms", vt_ms_until(s->end_ns));

@@ -42,7 +42,7 @@ struct standby {
 
 static enum exit_code set_standby(struct job *job, const char *lifetime, bool on)
 {
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	return job_finish_cluster_change(job, pacemaker_standby(job->subject, lifetime, on, &fail),
 					 &fail);
 }
@@ -141,7 +141,7 @@ static enum exit_code plan_unit(struct standby *s, int i, bool begun)
 {
 	struct job *job = &s->job;
 	struct vt_unitconf conf;
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	if (vt_unitconf_load(&conf, VT_UNIT_DIR, s->units[i], &fail) < 0)
 		return job_fail(job, "%s", fail.text);
 	const struct pacemaker_resource *vm = vm_find(job->crm, conf.name, conf.domain);
@@ -192,7 +192,7 @@ static void await_arrival(struct job *job, const char *unit, const struct pacema
 static enum exit_code plan(struct standby *s)
 {
 	struct job *job = &s->job;
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	struct status_overview overview;
 	const char *last = NULL;
 	enum exit_code passed;
@@ -477,7 +477,7 @@ static enum exit_code await_trials(struct standby *s, const char *host)
 /* A cancelled update finishes its step, and a package may restart the cluster's services. */
 static bool still_installs(const struct job *job, const char *host)
 {
-	struct vt_fail ignored = {0};
+	struct vt_fail ignored = {};
 	char *output = NULL;
 	const struct pacemaker_node *node = job_node(job, host);
 	if (strcmp(host, job->self) == 0)

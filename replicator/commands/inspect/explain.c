@@ -72,7 +72,7 @@ static void print_worker_text(FILE *out, const char *unit, const struct vt_kv *r
 static void print_without_daemon(FILE *out, const char *unit)
 {
 	struct vt_kv reply;
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	const char *text = NULL;
 	if (worker_ask(unit, "explain", WORKER_MS, &reply, &fail) == 0)
 		text = vt_kv_get(&reply, "text");
@@ -255,7 +255,7 @@ static enum exit_code print_answer(FILE *out, const char *unit, const struct vt_
 	long refused = vt_kv_long(reply, "rc", -EBADMSG);
 	if (refused != 0 && refused != -ENOENT)
 		return vt_error(EX_NO_ANSWER, "%s: %s", unit, text ? text : DAEMON_NO_REASON);
-	struct vt_fail unseen = {0};
+	struct vt_fail unseen = {};
 	struct pacemaker_state *crm = pacemaker_ask(PACEMAKER_STATUS_TIMEOUT_MS, &unseen);
 	enum exit_code rc = EX_DONE;
 	if (refused == -ENOENT) {
@@ -278,7 +278,7 @@ static enum exit_code print_answer(FILE *out, const char *unit, const struct vt_
 static enum exit_code explain(FILE *out, const char *unit, struct vt_kv *reply, bool brief)
 {
 	struct vt_kv request;
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	vt_kv_init(&request);
 	vt_kv_add(&request, "cmd", "explain");
 	vt_kv_add(&request, "unit", "%s", unit);

@@ -150,7 +150,7 @@ static bool ask_there(struct log *l, struct vt_fail *fail)
 
 static void read_there(struct log *l)
 {
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	if (vt_boottime_ns() < l->ask_ns)
 		return;
 	bool member = find_hosts(l);

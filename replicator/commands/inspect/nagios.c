@@ -131,7 +131,7 @@ static enum exit_code judge(const struct json_object *state, const char *only)
 
 enum exit_code nagios_check(const char *unit)
 {
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	struct json_object *state = vt_state_load(&fail);
 	enum exit_code code;
 	if (state && vt_state_is_fresh(state, &fail))

@@ -63,7 +63,7 @@ static enum exit_code show(const char *unit, const struct status_list *list, boo
 static enum exit_code show_status(const char *unit, bool json)
 {
 	static struct status_sample seen;
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	int rc = status_inspect_mirrors(&seen, unit, &fail);
 	if (rc < 0) {
 		vt_error(EX_DONE, "%s", fail.text);

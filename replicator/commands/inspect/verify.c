@@ -83,7 +83,7 @@ static int wait_for_end(const char *unit, struct vt_kv *reply, struct vt_fail *f
 
 static enum exit_code report(const char *unit, const struct vt_kv *end, bool json)
 {
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	struct verification_report out;
 	struct vt_kv *page = malloc(sizeof *page);
 	long from = 0, listed = vt_kv_long(end, "listed", 0);
@@ -115,7 +115,7 @@ static enum exit_code report(const char *unit, const struct vt_kv *end, bool jso
 static enum exit_code verify(const char *unit, bool gentle, bool json)
 {
 	struct vt_kv reply;
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	int rc = daemon_ask("verify", unit, "gentle", gentle, ANSWER_MS, &reply, &fail);
 	if (rc != 0) {
 		enum exit_code code = ask_exit_code(rc);
@@ -160,7 +160,7 @@ static bool is_the_sick_one(const struct json_object *hosts)
  */
 static bool verify_if_due(size_t index, enum exit_code *code)
 {
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	struct json_object *state = vt_state_load(&fail);
 	bool known = state && vt_state_is_fresh(state, &fail);
 	const struct json_object *unit =

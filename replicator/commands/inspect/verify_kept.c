@@ -30,7 +30,7 @@ static bool name_ok(const char *name)
 static enum exit_code find_dir(const char *unit, const struct verification_kept *kept, char *out)
 {
 	struct vt_unitconf conf;
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	int rc = vt_unitconf_load(&conf, kept->unit_dir, unit, &fail);
 	if (rc < 0)
 		return vt_error(rc == -ENOENT ? EX_NO_ANSWER : EX_FAILED, "%s: %s", unit,
@@ -104,7 +104,7 @@ enum exit_code verification_show(const char *unit, const struct verification_kep
 enum exit_code verification_delete(const char *unit, const struct verification_kept *kept, bool yes)
 {
 	char path[DIR_PATH_MAX];
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	enum exit_code code = verification_show(unit, kept, path);
 	if (code != EX_DONE)
 		return code;

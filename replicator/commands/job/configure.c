@@ -38,7 +38,7 @@ enum exit_code draft_begin(const struct job *job, struct draft *draft, const cha
 
 void draft_end(const struct draft *draft)
 {
-	struct vt_fail ignored = {0};
+	struct vt_fail ignored = {};
 	free(draft->plan);
 	if (draft->dir[0])
 		dir_remove_tree(draft->dir, &ignored);
@@ -60,7 +60,7 @@ static enum exit_code refuse(struct job *job, const struct vt_fail *fail)
 static enum exit_code apply_units(struct job *job, struct draft *draft, const char *const units[],
 				  bool stays_off)
 {
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	struct config_apply apply = {.unit_dir = draft ? draft->dir : NULL,
 				     .site_conf = VT_SITE_CONF,
 				     .units = units,
@@ -95,7 +95,7 @@ enum exit_code job_add(struct job *job, const char *unit, bool stays_off)
 
 enum exit_code job_remove(struct job *job, bool dry_run)
 {
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	struct config_remove removal = {.unit = job->subject, .dry_run = dry_run};
 	removal.out = removal.errors = open_output_stream(job);
 	if (!removal.out)
@@ -130,7 +130,7 @@ enum exit_code job_leave_cluster(struct job *job, enum vt_job_phase phase)
 
 enum exit_code job_return_to_cluster(struct job *job, bool starts)
 {
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	const char *clone = VT_WORD("%s-mirror-clone", job->unit);
 	job_begin_change(job);
 	if (job_add(job, job->unit, !starts) != EX_DONE)

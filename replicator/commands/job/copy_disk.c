@@ -70,7 +70,7 @@ static bool fills_holes(const struct copy_disk *c)
 
 uint64_t copy_disk_bytes(struct job *job, const struct copy_disk *copy, bool live)
 {
-	virDomainBlockInfo info = {0};
+	virDomainBlockInfo info = {};
 	uint64_t bytes;
 	bool known = virDomainGetBlockInfo(copy->dom, copy->target, &info, 0) == 0;
 	if (known && live && copy->shallow)
@@ -205,7 +205,7 @@ static enum exit_code refuse_existing(const struct job *job, const struct copy_d
 
 enum exit_code copy_disk_live(struct job *job, const struct copy_disk *copy)
 {
-	struct vt_fail why = {0};
+	struct vt_fail why = {};
 	if (!copy->begun && refuse_existing(job, copy) != EX_DONE)
 		return EX_FAILED;
 	/*

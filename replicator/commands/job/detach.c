@@ -45,9 +45,8 @@ static void show(struct following *f, const char *progress)
 
 static volatile sig_atomic_t interrupted;
 
-static void on_interrupt(int signal_number)
+static void on_interrupt([[maybe_unused]] int signal_number)
 {
-	(void)signal_number;
 	interrupted = 1;
 }
 

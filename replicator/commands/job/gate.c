@@ -156,7 +156,7 @@ static void wait_for_same_command(struct job *job)
 
 static enum exit_code claim(struct job *job)
 {
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	const char *holder = VT_WORD("%s, on %s", own_holder(job), job->self);
 	if (vt_jobs[job->kind].scope == VT_CLAIMS_NOTHING || job->dry_run)
 		return EX_DONE;

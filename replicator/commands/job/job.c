@@ -87,9 +87,8 @@ void job_end_by_interrupt(const char *text)
 	_exit(EX_FAILED);
 }
 
-static void on_interrupt(int signal_number)
+static void on_interrupt([[maybe_unused]] int signal_number)
 {
-	(void)signal_number;
 	job_end_by_interrupt(if_interrupted);
 }
 
@@ -100,9 +99,8 @@ void job_set_interrupt_message(const char *text)
 	detached_allow_cancel(true);
 }
 
-static void on_cancel(int signal_number)
+static void on_cancel([[maybe_unused]] int signal_number)
 {
-	(void)signal_number;
 	cancelled = 1;
 	signal(SIGTERM, SIG_IGN);
 	kill(-getpid(), SIGTERM); /* a detached job leads its process group */
@@ -153,7 +151,7 @@ static enum exit_code prepare(struct job *job)
 
 enum exit_code job_begin_without_cluster(struct job *job)
 {
-	struct vt_fail ignored = {0};
+	struct vt_fail ignored = {};
 	if (prepare(job) != EX_DONE)
 		return EX_FAILED;
 	find_self(job, &ignored);
@@ -162,7 +160,7 @@ enum exit_code job_begin_without_cluster(struct job *job)
 
 enum exit_code job_begin(struct job *job)
 {
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	if (prepare(job) != EX_DONE)
 		return EX_FAILED;
 	job_set_interrupt_message(JOB_NOT_BEGUN);
@@ -360,7 +358,7 @@ bool job_has_mirror(const struct job *job, const char *unit, bool *disabled)
 enum exit_code job_find_vm(const struct job *job, const char *unit, struct vt_unitconf *conf,
 			   const struct pacemaker_resource **vm)
 {
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	int rc = vt_unitconf_load(conf, VT_UNIT_DIR, unit, &fail);
 	if (rc == -ENOENT)
 		return vt_command_error(job->cmd, EX_NO_ANSWER,

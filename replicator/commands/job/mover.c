@@ -58,8 +58,8 @@ void mover_add(struct mover *m, const struct status_unit *unit)
 
 static struct forecast *foresee(const struct mover *m, const char *cib, struct vt_fail *fail)
 {
-	const char *arrived[VT_UNITS_MAX + 1] = {0}, *promote[VT_UNITS_MAX + 1] = {0},
-					   *start[VT_UNITS_MAX + 1] = {0};
+	const char *arrived[VT_UNITS_MAX + 1] = {}, *promote[VT_UNITS_MAX + 1] = {},
+					   *start[VT_UNITS_MAX + 1] = {};
 	unsigned arrivals = 0, promotions = 0, starts = 0;
 	for (const struct mover_vm *vm = m->vm; vm < m->vm + m->count; vm++) {
 		if (vm->pull == PULL_SCORE)
@@ -105,7 +105,7 @@ static enum exit_code strengthen(struct mover *m, const struct pacemaker_state *
 
 enum exit_code mover_plan(struct mover *m)
 {
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	enum exit_code code = EX_DONE;
 	if (m->count == 0)
 		return EX_DONE;
@@ -171,7 +171,7 @@ struct constraint_move {
 
 static enum exit_code constrain(const struct constraint_move *h, const char *rsc)
 {
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	int rc = pacemaker_move(rsc, rsc == h->vm->clone, h->m->to, LIFETIME, &fail);
 	/* Pacemaker refuses if it has followed already. A late order may still take effect. */
 	if (rc == 0 || rc == PACEMAKER_LATE || h->vm->arrived)
@@ -182,7 +182,7 @@ static enum exit_code constrain(const struct constraint_move *h, const char *rsc
 
 static enum exit_code unconstrain(const struct constraint_move *h, const char *rsc)
 {
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	if (pacemaker_clear(rsc, h->m->to, &fail) == 0)
 		return EX_DONE;
 	return vt_error(EX_FAILED, "%s may still be tied to %s: %s; run `pcs resource clear %s`",
@@ -267,9 +267,8 @@ static enum exit_code move_by_constraints(const struct mover *m, const struct mo
 	return report_failure(m, &w);
 }
 
-static void fall_silent(int signal_number)
+static void fall_silent([[maybe_unused]] int signal_number)
 {
-	(void)signal_number;
 	int fd = open("/dev/null", O_WRONLY);
 	for (int standard = 0; standard <= STDERR_FILENO; standard++)
 		dup2(fd, standard);

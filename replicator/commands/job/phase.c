@@ -126,7 +126,7 @@ static void remove_record(struct job *job, const struct job_record *record)
 static bool untie(const struct job *job)
 {
 	const struct job_tie *tie = &job->earlier.tie;
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	if (pacemaker_clear(VT_WORD("%s-mirror-clone", job->unit), tie->host, &fail) == 0 &&
 	    (!tie->resource[0] || pacemaker_clear(tie->resource, tie->host, &fail) == 0)) {
 		vt_job_log(&job->earlier.job, job->unit, "was interrupted, and is given up");
@@ -194,7 +194,7 @@ int job_try_phase(struct job *job, enum vt_job_phase phase, struct vt_fail *fail
 
 enum exit_code job_phase(struct job *job, enum vt_job_phase phase)
 {
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	if (job_try_phase(job, phase, &fail) < 0)
 		return job_fail(job, "%s", fail.text);
 	return EX_DONE;

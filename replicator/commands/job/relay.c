@@ -111,7 +111,7 @@ enum exit_code job_relay_job(struct job *job, const char *host, const char *cons
 	enum exit_code code = relay(job, host, words, &ctrl_c);
 	if (code == ERRAND_INTERRUPTED)
 		job_end_by_interrupt(NULL);
-	sigtimedwait(&ctrl_c, NULL, &(struct timespec){0}); /* too late: the job has ended */
+	sigtimedwait(&ctrl_c, NULL, &(struct timespec){}); /* too late: the job has ended */
 	sigprocmask(SIG_SETMASK, &mask, NULL);
 	return code;
 }

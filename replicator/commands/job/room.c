@@ -12,7 +12,7 @@ static bool ask_other(const struct job *job, const struct vt_unitconf *conf, con
 		      struct vt_space *space)
 {
 	const struct pacemaker_node *node = job_node(job, host);
-	struct vt_fail ignored = {0};
+	struct vt_fail ignored = {};
 	char *output = NULL;
 	bool reported =
 	    node && node->online &&

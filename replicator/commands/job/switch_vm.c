@@ -18,7 +18,7 @@
 
 bool job_vm_is_stray(struct job *job)
 {
-	struct vt_fail ignored = {0};
+	struct vt_fail ignored = {};
 	if (job->vm.node[0] || job_survey(job, job->unit, &ignored) != 0)
 		return false;
 	const struct status_unit *unit = status_find(&job->site->list, job->unit);
@@ -32,7 +32,7 @@ bool job_vm_is_stray(struct job *job)
 enum exit_code job_start_or_stop_vm(struct job *job, enum job_goal goal)
 {
 	const struct pacemaker_resource *vm = &job->vm;
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	bool stray = job_vm_is_stray(job);
 	/* An operator who starts a VM wants it tried again, even where it has failed before. */
 	bool cleans = goal == JOB_RUNS && !vm->node[0] && !(stray && vm->disabled);
@@ -99,7 +99,7 @@ bool job_vm_may_have_run(const struct job *job)
 
 static enum exit_code check_off(struct job *job)
 {
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	if (!job_refresh(job))
 		return job_fail(job, "%s", job->no_crm.text);
 	if (job_find_own_vm(job) != EX_DONE)

@@ -57,7 +57,7 @@ int job_survey(struct job *job, const char *unit, struct vt_fail *fail)
 
 const struct status_unit *job_overview(struct status_overview *overview, const char *unit)
 {
-	struct vt_fail ignored = {0};
+	struct vt_fail ignored = {};
 	return status_overview(overview, unit, OVERVIEW_TIMEOUT_MS, &ignored);
 }
 

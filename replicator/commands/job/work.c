@@ -16,9 +16,8 @@
 
 static volatile sig_atomic_t stopped;
 
-static void on_signal(int number)
+static void on_signal([[maybe_unused]] int number)
 {
-	(void)number;
 	stopped = 1;
 }
 

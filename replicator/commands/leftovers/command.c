@@ -54,7 +54,7 @@ static enum exit_code list(struct job *job, const char *unit)
 /* The claim keeps the unit's jobs away, on both hosts. */
 static enum exit_code delete_one(struct job *job, const struct leftover *l, const char *name)
 {
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	const char *holder = VT_WORD("leftovers --delete, on %s", job->self);
 	if (claim_take(&job->claim, l->unit.name, holder, &fail) != 0)
 		return job_fail(job, "%s", fail.text);
@@ -71,7 +71,7 @@ static enum exit_code delete_one(struct job *job, const struct leftover *l, cons
 
 static enum exit_code show(const struct job *job, const struct leftover *l, const char *name)
 {
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	if (leftover_check(l, &fail) < 0)
 		return vt_error(EX_FAILED, "%s is in use: %s; nothing was changed", name,
 				fail.text);

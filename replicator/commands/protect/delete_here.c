@@ -164,7 +164,7 @@ static int act(struct part *p, bool dry_run, struct vt_fail *fail)
 
 enum exit_code delete_here_command(const struct vt_call *call)
 {
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	struct part p = {.job = {.cmd = call->cmd, .subject = call->unit}};
 	bool dry_run = !vt_given(call, "yes");
 	if (!job_is_relayed())

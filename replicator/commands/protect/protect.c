@@ -138,7 +138,7 @@ static bool would_take_settings(struct protect *p)
 	const char *path = VT_UNIT_FILE(VT_UNIT_DIR, p->unit);
 	bool takes =
 	    vt_read_file(path, p->file, sizeof p->file, NULL) == 0 &&
-	    vt_unitfile_edit(p->file, p->unit, path, p->settings, &(struct vt_fail){0}) == 0 &&
+	    vt_unitfile_edit(p->file, p->unit, path, p->settings, &(struct vt_fail){}) == 0 &&
 	    draft_begin(&p->job, &draft, p->unit) == EX_DONE &&
 	    vt_put_file(draft.dir, VT_WORD("%s.conf", p->unit), p->file, 0600) == 0 &&
 	    job_apply(&p->job, &draft, ARGV(p->unit)) == EX_DONE;
@@ -269,7 +269,7 @@ static enum exit_code check_not_given_back(struct protect *p)
 static enum exit_code complete_unit(struct protect *p)
 {
 	struct job *job = &p->job;
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	if (vt_read_file(VT_UNIT_FILE(VT_UNIT_DIR, p->unit), p->file, sizeof p->file, &fail) < 0)
 		return job_fail(job, "%s", fail.text);
 	vt_unitconf_make_plain(p->file, p->file);
@@ -381,7 +381,7 @@ static enum exit_code take_step(struct protect *p, bool exists)
 static enum exit_code protect(struct protect *p)
 {
 	struct job *job = &p->job;
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	bool exists = protect_is_unit(p->unit);
 	if (exists && vt_unitconf_load(&p->conf, VT_UNIT_DIR, p->unit, &fail) < 0)
 		return job_fail(job, "%s", fail.text);

@@ -29,7 +29,7 @@ struct naming {
 /* An interrupted run may have left a unit that exists only on the other host. */
 static bool peer_has(struct protect *p, const char *unit, struct vt_unitconf *conf)
 {
-	struct vt_fail ignored = {0};
+	struct vt_fail ignored = {};
 	char *file = NULL;
 	const struct pacemaker_node *node = p->peer ? job_node(&p->job, p->peer) : NULL;
 	bool has = node && node->online &&

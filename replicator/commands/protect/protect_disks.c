@@ -30,7 +30,7 @@ struct vm_at_hand {
 
 static enum exit_code open_vm(struct vm_at_hand *v, struct job *job)
 {
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	*v = (struct vm_at_hand){.job = job, .vm.only_planned = true};
 	if (adopt_vm_open(&v->vm, VT_LIBVIRT_URI, job->subject, &fail) < 0)
 		return job_fail(job, "%s", fail.text);
@@ -265,7 +265,7 @@ static struct copy_disk copy_of(const struct vm_at_hand *v, const struct adopt_d
 
 static bool has_dirty_layer(const struct vm_at_hand *v)
 {
-	struct vt_fail ignored = {0};
+	struct vt_fail ignored = {};
 	return vm_check_no_dirty_layer(v->job->subject, v->live.name,
 				       vt_disks_with_volumes(v->vm.conn, "", ""), &ignored) < 0;
 }
@@ -350,7 +350,7 @@ static enum exit_code begin(struct vm_at_hand *v, const struct vt_unitconf *conf
 			    const struct adopt_disk *disk)
 {
 	char to[VT_PATH_MAX];
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	struct copy_disk c = copy_of(v, disk);
 	c.to = to;
 	if (name_copy(v->job, conf, &c, to) != EX_DONE)

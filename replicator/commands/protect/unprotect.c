@@ -32,7 +32,7 @@ static enum exit_code tell(struct unprotect *u, const struct side *side, const c
 static enum exit_code inspect_host(struct unprotect *u, struct side *side, const char *host)
 {
 	struct job *job = &u->job;
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	side->host = host;
 	if (job_need_online(job, host) != EX_DONE)
 		return EX_FAILED;
@@ -89,7 +89,7 @@ static enum exit_code check_no_snapshot(struct unprotect *u, const struct vt_uni
 /* `vmtwin release` would refuse that only after the VM has left the cluster. */
 static enum exit_code check_images(struct unprotect *u, const struct vt_unitconf *conf)
 {
-	struct vt_fail why = {0};
+	struct vt_fail why = {};
 	const struct pacemaker_resource *vm = vm_find(u->job.crm, conf->name, conf->domain);
 	if (vm && vm->node[0])
 		return EX_DONE;

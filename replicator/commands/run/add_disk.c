@@ -84,7 +84,7 @@ static enum exit_code tune_for_next_start(struct disks *d, const char *target)
 /* SATA and IDE cannot be plugged in, and a machine may have no free slot. */
 static enum exit_code attach(struct disks *d, const char *xml, const char *path, const char *target)
 {
-	struct vt_fail why = {0};
+	struct vt_fail why = {};
 	if (virDomainAttachDeviceFlags(d->dom, xml, NOW_AND_LATER) < 0) {
 		vt_fail(&why, -1, "%s", virGetLastErrorMessage());
 		if (virDomainAttachDeviceFlags(d->dom, xml, VIR_DOMAIN_AFFECT_CONFIG) < 0)

@@ -94,7 +94,7 @@ enum exit_code disks_new_path(const struct disks *d, const char *name, char path
 
 static enum exit_code open_domain(struct disks *d)
 {
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	d->dom = vm_domain_of_unit(d->job.conn, &d->job.conf, &fail);
 	if (!d->dom)
 		return job_fail(&d->job, "%s", fail.text);

@@ -64,7 +64,7 @@ static enum exit_code resize(struct disks *d, const struct vt_layer *image, uint
 static enum exit_code grow_in(struct disks *d, const struct records *records,
 			      const struct def_vm *def)
 {
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	char size[VT_SIZE_TEXT];
 	struct job *job = &d->job;
 	struct vt_layer image = {.disk = NULL};
@@ -110,7 +110,7 @@ static void note_growth(struct records *records, const struct def_vm *def)
 
 static enum exit_code grow(struct disks *d)
 {
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	RECORDS_AUTO struct records *records =
 	    records_of_unit(&d->job.conf, d->job.conf.directory, d->job.conn);
 	if (d->live.valid)

@@ -73,9 +73,8 @@ static void find_defined_target(const struct disks *d, char target[TARGET_MAX])
 	snprintf(target, TARGET_MAX, "%s", found ? found : d->argument);
 }
 
-static int record_switch(struct job *job, const struct copy_disk *copy, struct vt_fail *why)
+static int record_switch(struct job *job, const struct copy_disk *, struct vt_fail *why)
 {
-	(void)copy;
 	return job_try_phase(job, VT_IMPORT_DISK_SWITCHING, why);
 }
 
@@ -92,7 +91,7 @@ static enum exit_code copy_in(struct disks *d, struct import_disk *disk, bool li
 				       .shallow = shallow,
 				       .begun = live && disk->copy[0],
 				       .before_switch = record_switch};
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	if (live && vm_check_no_dirty_layer(d->job.conf.name, d->job.conf.domain,
 					    disks_walk(d, &d->live).where, &fail) < 0)
 		return job_fail(&d->job, "%s", fail.text);

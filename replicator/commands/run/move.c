@@ -45,7 +45,7 @@ static enum exit_code run(struct mover *m, const char *requested_host, bool canc
 {
 	struct job *job = m->job;
 	struct status_overview overview;
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	const struct status_unit *unit = status_overview(&overview, job->subject, STATUS_MS, &fail);
 	if (!unit)
 		return vt_error(ask_exit_code(fail.code), "%s: %s", job->subject, fail.text);

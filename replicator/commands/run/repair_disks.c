@@ -15,7 +15,7 @@
 static enum exit_code repair_layer(struct disks *d, const struct vt_layer *l)
 {
 	char advice[VM_DIRTY_ADVICE];
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	job_print(&d->job, "repairing %s", l->path);
 	job_begin_change(&d->job);
 	if (vm_dirty_repair(l, REPAIR_MS, &fail) >= 0)
@@ -36,7 +36,7 @@ static enum exit_code repair_layer(struct disks *d, const struct vt_layer *l)
 /* The VM is off, and this host is its primary. */
 static enum exit_code repair_all(struct disks *d)
 {
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	RECORDS_AUTO struct records *records =
 	    records_of_unit(&d->job.conf, d->job.conf.directory, NULL);
 	g_autofree char *xml = records_next_definition(records, &fail);
@@ -53,9 +53,8 @@ static enum exit_code repair_all(struct disks *d)
 	return code;
 }
 
-static void note_repairable(void *found, const struct vt_layer *l, enum vm_dirt dirt)
+static void note_repairable(void *found, const struct vt_layer *, enum vm_dirt dirt)
 {
-	(void)l;
 	*(bool *)found |= dirt == VM_DIRTY;
 }
 
@@ -75,7 +74,7 @@ static enum exit_code repair_between_stop_and_start(struct disks *d)
 
 static enum exit_code repair_disks(struct disks *d)
 {
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	bool repairable = false;
 	if (!d->dom && qemu_proc_find(d->job.conf.domain) > 0)
 		return job_fail(&d->job,

@@ -61,7 +61,7 @@ static enum exit_code edit_files(struct set *s)
 {
 	struct job *job = &s->job;
 	char key[VT_UNITFILE_KEY_MAX];
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	const char *path = VT_UNIT_FILE(VT_UNIT_DIR, job->subject);
 	for (int i = 0; i < 2; i++) {
 		enum exit_code code = job_errand(job, ERRAND(s->hosts[i], "file", job->subject));
@@ -111,7 +111,7 @@ static enum exit_code may_follow(struct job *job, const struct forecast *plan)
 static enum exit_code judge(struct set *s, struct draft *draft)
 {
 	struct job *job = &s->job;
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	if (vt_unitconf_save(&s->conf, s->file[1], draft->dir, &fail) < 0)
 		return job_fail(job, "%s", fail.text);
 	if (job_apply(job, draft, ARGV(job->subject)) != EX_DONE)
@@ -202,7 +202,7 @@ static int join_setting(char *out, size_t cap, int count, const char *const *wor
 
 static enum exit_code read_changes(struct set *s, int count, const char *const *words)
 {
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	size_t len = 0;
 	char setting[VT_CONF_FILE_MAX];
 	for (int i = 0; i < count && len < sizeof s->changes;) {
@@ -234,7 +234,7 @@ static int print_setting(void *ctx, unsigned line, const char *key, const char *
 static enum exit_code show(const char *unit)
 {
 	char text[VT_CONF_FILE_MAX];
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	const char *path = VT_UNIT_FILE(VT_UNIT_DIR, unit);
 	int rc = vt_read_file(path, text, sizeof text, &fail);
 	if (rc == -ENOENT)

@@ -36,7 +36,7 @@ static int print_pair(void *ctx, unsigned line, const char *key, const char *val
 static void print_file(const char *title, const char *path, bool is_like_a_unit)
 {
 	char text[VT_CONF_FILE_MAX];
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	int rc = vt_read_file(path, text, sizeof text, &fail);
 	if (rc == -ENOENT)
 		return;
@@ -52,7 +52,7 @@ static void print_file(const char *title, const char *path, bool is_like_a_unit)
 static void print_alerts(void)
 {
 	struct vt_alertconf conf;
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	puts("Alerts (" VT_ALERT_CONF "):");
 	if (vt_alertconf_load(&conf, VT_ALERT_CONF, &fail) < 0) {
 		printf("  %s\n", fail.text);
@@ -90,7 +90,7 @@ static int print_backup_pair(void *ctx, unsigned line, const char *key, const ch
 static void print_backups(void)
 {
 	static struct backup_conf conf; /* large */
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	g_autofree char *text = settings_read(SETTINGS_BACKUP);
 	puts("Backups (" VT_BACKUP_CONF "):");
 	if (backup_conf_load(&conf, VT_BACKUP_CONF, &fail) < 0 || !text) {
@@ -148,7 +148,7 @@ static enum exit_code list(struct job *job)
 
 static enum exit_code keep(struct job *job, const char *host)
 {
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	if (share_now(job, &fail) < 0)
 		return vt_error(EX_FAILED, "%s; nothing was changed", fail.text);
 	if (strcmp(host, job->other) == 0 && !job_is_relayed())
@@ -180,7 +180,7 @@ enum exit_code settings_command(const struct vt_call *call)
 
 static enum exit_code take_step(struct job *job, const char *step)
 {
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	if (strcmp(step, "before-alert") == 0)
 		return share_before_change(job, 1u << SETTINGS_ALERT);
 	if (strcmp(step, "test-alert") == 0) {

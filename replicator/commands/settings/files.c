@@ -89,7 +89,7 @@ static bool is_valid(enum settings_file file, const char *text)
 {
 	static struct backup_conf backups; /* large */
 	struct vt_alertconf alerts;
-	struct vt_fail ignored = {0};
+	struct vt_fail ignored = {};
 	if (strlen(text) >= VT_CONF_FILE_MAX)
 		return false;
 	if (!text[0])
@@ -124,7 +124,7 @@ char *settings_read(enum settings_file file)
 /* What others than root could have written must not arrive on the other host as root's. */
 static bool is_sound(enum settings_file file, const char *text)
 {
-	struct vt_fail doubt = {0};
+	struct vt_fail doubt = {};
 	int fd = vt_trust_open(settings_paths[file], &doubt, NULL);
 	if (fd < 0)
 		return fd == -ENOENT;
@@ -274,7 +274,7 @@ static char *encode(const struct versions *v)
 /* What this release does not understand counts as broken. */
 static struct versions decode(const char *offer)
 {
-	struct versions v = {0};
+	struct versions v = {};
 	struct json_object *json = vt_json_parse(offer, strlen(offer));
 	for (enum settings_file f = 0; f < SETTINGS_FILES; f++) {
 		const struct json_object *from = vt_json_get(json, settings_paths[f]);

@@ -64,7 +64,7 @@ void share_print_conflict(FILE *out, struct job *job, enum settings_file file)
 
 enum exit_code share_before_change(struct job *job, unsigned files)
 {
-	share_now(job, &(struct vt_fail){0});
+	share_now(job, &(struct vt_fail){});
 	unsigned conflicts = settings_conflicts() & files;
 	if (!conflicts)
 		return EX_DONE;
@@ -82,7 +82,7 @@ bool share_is_settled(unsigned files)
 
 enum share_result share_after_change(struct job *job, unsigned files)
 {
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	if (share_now(job, &fail) < 0) {
 		printf("The other host gets these settings by itself when it can; for now: %s\n",
 		       fail.text);

@@ -25,7 +25,7 @@ enum exit_code snapshot_check_no_libvirt_snapshots(const struct job *job,
 
 static enum exit_code list(const struct vt_call *call)
 {
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	const char *unit = call->unit ? call->unit : "";
 	static struct status_sample seen; /* large */
 	if (call->unit)

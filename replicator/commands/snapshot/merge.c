@@ -47,7 +47,7 @@ static enum exit_code check_clean(const struct disks *d, const char *base)
 
 static enum exit_code check_disk(const struct disks *d, const struct inventory_disk *disk)
 {
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	if (!disk->top->made_for)
 		return job_fail(&d->job,
 				"another program has put an overlay on disk %s since the snapshot; "
@@ -76,7 +76,7 @@ static bool has_overlay(const struct inventory_disk *disk)
 
 static enum exit_code check_vm(struct disks *d)
 {
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	uint64_t bytes = 0;
 	RECORDS_AUTO struct records *r = snapshot_look(d, &fail);
 	if (!r)
@@ -153,7 +153,7 @@ static int begin_commit(const struct disks *d, struct records *r, struct invento
  */
 static enum exit_code begin_next_disk(struct disks *d, struct merge *m)
 {
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	RECORDS_AUTO struct records *r = snapshot_look(d, &fail);
 	if (!r || snapshot_save(d, r, &fail) < 0 ||
 	    snapshot_remove_overlays(r, records_wants(r, &d->defined), &fail) < 0)
@@ -201,7 +201,7 @@ static int finish_commit(struct disks *d, struct merge *m, struct vt_fail *fail)
 
 static enum exit_code merge_disks(struct disks *d)
 {
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	struct merge m = {.target = ""};
 	while (begin_next_disk(d, &m) == EX_DONE) {
 		if (!m.target[0])
@@ -240,7 +240,7 @@ static void print_kept(const struct disks *d)
 
 enum exit_code snapshot_merge(struct disks *d, enum vt_job_phase phase)
 {
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	if (check_vm(d) != EX_DONE || job_phase(&d->job, phase) != EX_DONE)
 		return EX_FAILED;
 	if (snapshot_give_up_folder(d->job.conf.directory, &fail) < 0)

@@ -79,7 +79,7 @@ static enum exit_code check(struct revert *r)
 {
 	struct job *job = &r->job;
 	const struct vt_unitconf *conf = &job->conf;
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	struct snapshot_revert plan;
 	RECORDS_AUTO struct records *records = records_of_unit(conf, conf->directory, job->conn);
 	if (snapshot_check_no_libvirt_snapshots(job, conf, conf->directory) != EX_DONE)
@@ -109,7 +109,7 @@ static enum exit_code check(struct revert *r)
 /* Ends the VM by force: the guest may be broken, and its further writes are discarded anyway. */
 static enum exit_code switch_off(struct job *job)
 {
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	if (job_resumed_phase(job) != VT_REVERT_REPLACING &&
 	    job_phase(job, VT_REVERT_STOPPING) != EX_DONE)
 		return EX_FAILED;
@@ -122,7 +122,7 @@ static enum exit_code switch_off(struct job *job)
 
 static enum exit_code replace_files(struct job *job)
 {
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	struct snapshot_revert plan;
 	const struct vt_unitconf *conf = &job->conf;
 	if (job_enter_with_vm_off(job, VT_REVERT_REPLACING) != EX_DONE)

@@ -189,7 +189,7 @@ static int switch_disks(struct disks *d, struct taking *t, struct vt_fail *fail)
 /* Without a freeze the snapshot is still worth having: it is what a power cut would leave. */
 static int switch_frozen(struct disks *d, struct taking *t, int handle, struct vt_fail *fail)
 {
-	struct vt_fail why = {0};
+	struct vt_fail why = {};
 	int frozen = vm_agent_freeze(d->dom, &why);
 	t->frozen = frozen > 0;
 	if (frozen == 0)
@@ -251,7 +251,7 @@ static enum exit_code refuse_second(const struct disks *d, const struct vt_snaps
 static enum exit_code check_and_take(struct disks *d, bool may_freeze)
 {
 	struct job *job = &d->job;
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	struct taking t = {.may_freeze = may_freeze};
 	const struct vt_snapshot old = snapshot_of(&d->job.conf, d->job.conf.directory);
 	job->awaits_status = true;

@@ -273,7 +273,7 @@ static void print_done(const struct create_job *job, bool immutable)
 /* A failure here only causes a note, because the unit exists already. */
 static void allow_libvirt(const struct create_job *job)
 {
-	struct vt_fail why = {0};
+	struct vt_fail why = {};
 	if (strcmp(job->unit_dir, VT_UNIT_DIR) == 0 &&
 	    apparmor_allow(job->conf.name, job->conf.directory, &why) < 0)
 		printf("  note: AppArmor may deny libvirt access to this VM's snapshots: %s\n",
@@ -304,9 +304,9 @@ static int create(struct create_job *job, struct vt_fail *fail)
 
 enum exit_code create_command(const struct vt_call *call)
 {
-	struct args a = {0};
-	struct create_job job = {0};
-	struct vt_fail fail = {0};
+	struct args a = {};
+	struct create_job job = {};
+	struct vt_fail fail = {};
 	static char text[VT_CONF_FILE_MAX];
 	struct utsname names;
 	read_args(call, &a);

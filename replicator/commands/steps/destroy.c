@@ -11,8 +11,8 @@
 
 enum exit_code destroy_command(const struct vt_call *call)
 {
-	struct destroy_job j = {0};
-	struct vt_fail fail = {0};
+	struct destroy_job j = {};
+	struct vt_fail fail = {};
 	bool keep = vt_given(call, "keep-data");
 	j.force = vt_given(call, "force");
 	j.copy = vt_value(call, "copy", NULL);

@@ -43,8 +43,8 @@ static int ask(const char *unit, enum vt_mode mode, struct vt_kv *reply, struct 
 
 static enum exit_code notify_worker(const char *unit, enum vt_mode mode)
 {
-	struct vt_kv reply = {0};
-	struct vt_fail fail = {0};
+	struct vt_kv reply = {};
+	struct vt_fail fail = {};
 	const char *name = vt_mode_name(mode);
 	int rc = ask(unit, mode, &reply, &fail);
 	const char *peer = daemon_word(&reply, "peer");
@@ -89,7 +89,7 @@ static enum exit_code notify_worker(const char *unit, enum vt_mode mode)
 
 enum exit_code mode_command(const struct vt_call *call)
 {
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	const char *word = call->argument[1] ? call->argument[1] : "";
 	const char *unit = call->unit;
 	enum vt_mode mode = VT_SYNC;

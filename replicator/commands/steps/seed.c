@@ -24,7 +24,7 @@
 static int take_over(struct seed_job *j, struct vt_fail *fail)
 {
 	struct vt_kv reply;
-	struct vt_fail why = {0};
+	struct vt_fail why = {};
 	const char *unit = j->conf.name;
 	int rc = 0;
 	if (j->started)
@@ -120,8 +120,8 @@ static void print_result(const struct seed_job *j)
 
 enum exit_code seed_command(const struct vt_call *call)
 {
-	struct seed_job j = {0};
-	struct vt_fail fail = {0};
+	struct seed_job j = {};
+	struct vt_fail fail = {};
 	j.move = vt_given(call, "move");
 	j.unit_dir = vt_value(call, "unit-dir", VT_UNIT_DIR);
 	const char *unit = call->argument[0];

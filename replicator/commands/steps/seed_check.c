@@ -41,7 +41,7 @@ static int refuse_usable(const struct seed_job *j, const char *standing, struct 
 static int check_standing(struct seed_job *j, struct vt_fail *fail)
 {
 	struct vt_kv facts;
-	struct vt_fail why = {0};
+	struct vt_fail why = {};
 	struct metafile lock;
 	struct core_durable d;
 	int damaged, rc = daemon_ask("explain", j->conf.name, NULL, 0, ANSWER_MS, &facts, &why);
@@ -166,7 +166,7 @@ static int check_files(const struct seed_job *j, bool moves, struct tree *tree,
 static bool passes_as_moved(const struct seed_job *j)
 {
 	struct tree tree;
-	struct vt_fail why = {0};
+	struct vt_fail why = {};
 	int rc = check_files(j, true, &tree, &why);
 	tree_free(&tree);
 	return rc == 0 && !j->undefined;

@@ -86,7 +86,7 @@ int seed_stage_copy(struct seed_job *j, struct vt_fail *fail)
 	if (rc == 0)
 		rc = sync_tree(j->copies ? j->part : j->from, fail);
 	if (rc < 0 && dir_kind(j->part) != DIR_ABSENT)
-		dir_remove_tree(j->part, &(struct vt_fail){0}); /* else the next run does it */
+		dir_remove_tree(j->part, &(struct vt_fail){}); /* else the next run does it */
 	if (rc < 0)
 		return rc;
 	rc = dir_move(j->copies ? j->part : j->from, j->fresh, false);
@@ -171,7 +171,7 @@ static int forget_maps(struct metafile *meta, struct core_durable *d, struct vt_
  */
 static int check_unused(struct seed_job *j, struct vt_fail *fail)
 {
-	struct vt_fail why = {0};
+	struct vt_fail why = {};
 	tree_free(&j->tree);
 	int rc = tree_scan(&j->tree, j->fresh, &why);
 	if (rc == 0)

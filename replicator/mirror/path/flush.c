@@ -68,10 +68,9 @@ static bool flush_later(struct path_op *op, struct store_inode *inode)
 	return true;
 }
 
-static void flush_cqe(struct ring_op *io, int res, bool more)
+static void flush_cqe(struct ring_op *io, int res, [[maybe_unused]] bool more)
 {
 	struct path_op *child = (struct path_op *)io, *op = child->owner;
-	(void)more;
 	path_disk_on_complete(child);
 	store_flush_end(child->inode, child->dirty_flags, res >= 0);
 	/*

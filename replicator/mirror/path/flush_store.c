@@ -30,11 +30,10 @@ static void ended(struct data_path *path, int res)
 		begin(path);
 }
 
-static void flushed(struct ring_thread *thread, int res, bool ran)
+static void flushed(struct ring_thread *thread, int res, [[maybe_unused]] bool ran)
 {
 	struct pipeline *pipeline =
 	    (struct pipeline *)((char *)thread - offsetof(struct pipeline, whole_thread));
-	(void)ran;
 	close(pipeline->whole_now->rw_fd);
 	ended(pipeline->path, res);
 }

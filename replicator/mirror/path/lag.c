@@ -140,7 +140,7 @@ void lag_ends(struct path_op *op)
 void path_get_lag(const struct data_path *path, struct path_ahead *out)
 {
 	const struct path_op *op = oldest(path);
-	*out = (struct path_ahead){0};
+	*out = (struct path_ahead){};
 	if (!op)
 		return;
 	out->writes = path->pipeline->early;

@@ -37,7 +37,7 @@ void lag_ring_close(struct lag_ring *ring)
 	assert(ring->used == 0);
 	if (ring->size > 0)
 		munmap(ring->mem, ring->size);
-	*ring = (struct lag_ring){0};
+	*ring = (struct lag_ring){};
 }
 
 static void *place(struct lag_ring *ring, size_t size, bool taken)

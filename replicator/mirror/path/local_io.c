@@ -36,10 +36,9 @@ static bool try_again(struct path_op *op, int res)
 	return (res == -EINTR || res == -EAGAIN) && ++op->rw_tries < LOCAL_TRIES;
 }
 
-static void write_cqe(struct ring_op *io, int res, bool more)
+static void write_cqe(struct ring_op *io, int res, [[maybe_unused]] bool more)
 {
 	struct path_op *op = (struct path_op *)io;
-	(void)more;
 	path_disk_on_complete(op);
 	if (res == -EINVAL && op->rw_align && ++op->rw_tries < LOCAL_TRIES) {
 		op->inode->align = 0; /* alignment isn't what the kernel said */
@@ -117,10 +116,9 @@ static void read_finish(struct path_op *op)
 	op->rw_done(op, (int)(got < op->length ? got : op->length));
 }
 
-static void read_cqe(struct ring_op *io, int res, bool more)
+static void read_cqe(struct ring_op *io, int res, [[maybe_unused]] bool more)
 {
 	struct path_op *op = (struct path_op *)io;
-	(void)more;
 	path_disk_on_complete(op);
 	if (try_again(op, res)) {
 		read_step(op);
@@ -207,10 +205,9 @@ bool local_tail_next(struct store_inode *inode, uint64_t size, uint64_t *offset,
 	return true;
 }
 
-static void uncached(struct ring_op *io, int res, bool more)
+static void uncached(struct ring_op *io, int res, [[maybe_unused]] bool more)
 {
 	(void)res; /* advice: nothing depends on it */
-	(void)more;
 	path_op_free((struct path_op *)io);
 }
 
@@ -231,10 +228,9 @@ void local_uncache(struct data_path *path, struct store_inode *inode)
 
 static void zero_step(struct path_op *op);
 
-static void size_cqe(struct ring_op *io, int res, bool more)
+static void size_cqe(struct ring_op *io, int res, [[maybe_unused]] bool more)
 {
 	struct path_op *op = (struct path_op *)io;
-	(void)more;
 	finish(op, res);
 }
 

@@ -39,9 +39,8 @@ static struct path_op *op_of(struct range_node *n)
 	return (struct path_op *)((char *)n - offsetof(struct path_op, range));
 }
 
-static void node_ready(void *ctx, struct range_node *n)
+static void node_ready(void *, struct range_node *n)
 {
-	(void)ctx;
 	ready(op_of(n));
 }
 

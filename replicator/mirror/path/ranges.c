@@ -16,7 +16,7 @@ int range_init(struct range_table *t, uint32_t cap)
 void range_free(struct range_table *t)
 {
 	free(t->entries);
-	*t = (struct range_table){0};
+	*t = (struct range_table){};
 }
 
 static bool overlap(const struct range_entry *a, const struct range_entry *b)

@@ -18,7 +18,7 @@ static const struct store_placed file = {
 int store_activity_open(struct store_activity *log, const char *meta_dir, uint64_t place,
 			struct vt_fail *fail)
 {
-	struct vt_fail why = {0};
+	struct vt_fail why = {};
 	uint8_t *bytes;
 	size_t size;
 	int fd = store_placed_open(&file, meta_dir, &place, &bytes, &size, fail);

@@ -353,7 +353,7 @@ bool store_unprotect(struct store_inode *inode)
 
 static void probe_align(struct store_inode *inode)
 {
-	struct statx stx = {0};
+	struct statx stx = {};
 	inode->align = ALIGN_SAFE;
 	inode->mem_align = ALIGN_SAFE;
 	if (statx(inode->direct_fd, "", AT_EMPTY_PATH, STATX_DIOALIGN, &stx) < 0 ||

@@ -144,7 +144,7 @@ struct store_map *store_map_copy(const struct store_map *m)
 	if (!copy)
 		return NULL;
 	*copy = *m;
-	copy->table = (struct vt_hash){0};
+	copy->table = (struct vt_hash){};
 	copy->changed = NULL;
 	copy->records = malloc(m->used * sizeof *m->records);
 	if (!copy->records) {

@@ -49,7 +49,7 @@ int store_map_store(struct store_map *map, int fd)
 int store_map_open(struct store_map **map, int *out, const char *meta_dir, uint64_t place,
 		   struct vt_fail *fail)
 {
-	struct vt_fail why = {0};
+	struct vt_fail why = {};
 	uint8_t *bytes;
 	size_t size;
 	int fd = store_placed_open(&maps, meta_dir, &place, &bytes, &size, fail);

@@ -101,8 +101,8 @@ static int open_slots(struct metafile *file, const char *meta_dir, struct vt_fai
 static int choose_slot(struct metafile *file, const char *meta_dir, struct core_durable *out,
 		       int *damaged, struct vt_fail *fail)
 {
-	struct meta_record rec[2] = {0};
-	int res[2] = {0};
+	struct meta_record rec[2] = {};
+	int res[2] = {};
 	for (int i = 0; i < 2; i++) {
 		/*
 		 * An unreadable slot may be intact and the newer one, so the other must not be used

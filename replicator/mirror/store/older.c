@@ -145,7 +145,7 @@ static int find_in_dir(int dir, struct store_older *out, struct vt_fail *fail)
 int store_older_find(const char *store, struct store_older *out, struct vt_fail *fail)
 {
 	int dir = open_store(store, false, fail);
-	*out = (struct store_older){0};
+	*out = (struct store_older){};
 	if (dir < 0)
 		return dir;
 	int rc = find_in_dir(dir, out, fail);

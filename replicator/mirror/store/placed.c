@@ -86,7 +86,7 @@ static int open_dir(const char *meta_dir, struct vt_fail *fail)
 int store_placed_open(const struct store_placed *file, const char *meta_dir, uint64_t *place,
 		      uint8_t **bytes, size_t *size, struct vt_fail *fail)
 {
-	struct vt_fail why = {0};
+	struct vt_fail why = {};
 	int dir = open_dir(meta_dir, fail);
 	if (dir < 0)
 		return dir;

@@ -304,11 +304,10 @@ void store_clean(struct store_inode *inode)
 	leave_dirty(inode);
 }
 
-static int check_entry(void *ctx, struct store_inode *parent, const char *name,
-		       struct store_inode *inode, const struct stat *st)
+static int check_entry(void *ctx, struct store_inode *, const char *name, struct store_inode *inode,
+		       const struct stat *st)
 {
 	struct store_check *check = ctx;
-	(void)parent;
 	inode->store->names++;
 	if (!S_ISBLK(st->st_mode) && !S_ISCHR(st->st_mode))
 		return 0;
@@ -318,7 +317,7 @@ static int check_entry(void *ctx, struct store_inode *parent, const char *name,
 
 static int check_tree(struct store *s, const char *unit, const char *dir, struct vt_fail *fail)
 {
-	struct store_check check = {0};
+	struct store_check check = {};
 	int rc = store_walk(s, check_entry, &check);
 	if (rc == -ENOTBLK)
 		return vt_fail(fail, -EINVAL,

@@ -199,12 +199,9 @@ bool store_fits(struct store_inode *from, const char *name, struct store_inode *
 	return fits;
 }
 
-static int mark(void *ctx, struct store_inode *parent, const char *name, struct store_inode *inode,
-		const struct stat *st)
+static int mark(void *, struct store_inode *, [[maybe_unused]] const char *name,
+		struct store_inode *inode, const struct stat *st)
 {
-	(void)ctx;
-	(void)parent;
-	(void)name;
 	if (S_ISREG(st->st_mode) || S_ISDIR(st->st_mode))
 		/*
 		 * Its flush covers the data too. A file that we have not written need not stay
@@ -269,8 +266,7 @@ static int remove_name(struct store_inode *parent, const char *name, unsigned de
 	return rc;
 }
 
-int store_remove_tree(struct store *s, struct store_inode *parent, const char *name)
+int store_remove_tree(struct store *, struct store_inode *parent, const char *name)
 {
-	(void)s;
 	return remove_name(parent, name, 0);
 }

@@ -43,7 +43,7 @@ bool worker_is_ahead(const struct worker *w)
 void worker_lag(const struct worker *w, struct worker_lag *out)
 {
 	struct path_ahead ahead;
-	*out = (struct worker_lag){0};
+	*out = (struct worker_lag){};
 	if (w->core.role == CORE_SECONDARY)
 		return;
 	path_get_lag(w->path, &ahead);

@@ -63,13 +63,12 @@ static bool is_allowed(const struct vt_kv *request)
 	return false;
 }
 
-static void on_asked(struct ring_op *op, int res, bool more)
+static void on_asked(struct ring_op *op, int res, [[maybe_unused]] bool more)
 {
 	struct worker_asker *a =
 	    (struct worker_asker *)((char *)op - offsetof(struct worker_asker, recv_op));
 	struct worker *w = a->worker;
 	struct wmsg_msg *in = &w->ask.in;
-	(void)more;
 	if (res <= 0) { /* the agent has left, or was disconnected for its silence */
 		hang_up(a);
 		return;
@@ -107,10 +106,9 @@ static void send_silent_away(struct worker *w, uint64_t now)
 
 static void accept_next(struct worker *w);
 
-static void on_accepted(struct ring_op *op, int res, bool more)
+static void on_accepted(struct ring_op *op, int res, [[maybe_unused]] bool more)
 {
 	struct worker *w = (struct worker *)((char *)op - offsetof(struct worker, ask.accept_op));
-	(void)more;
 	accept_next(w);
 	if (res < 0)
 		return;

@@ -22,10 +22,9 @@
 #define SAMPLE_NS (20 * NS_PER_S)
 #define SLOW_AGAIN_NS (3600 * NS_PER_S)
 
-static void on_probed(struct ring_op *op, int res, bool more)
+static void on_probed(struct ring_op *op, int res, [[maybe_unused]] bool more)
 {
 	struct worker *w = (struct worker *)((char *)op - offsetof(struct worker, disk.probe));
-	(void)more;
 	close(w->disk.fd);
 	w->disk.asked = false;
 	if (w->path)

@@ -28,10 +28,9 @@ void worker_action_done(struct worker *w)
 	run(w);
 }
 
-static void on_synced(struct ring_op *op, int res, bool more)
+static void on_synced(struct ring_op *op, int res, [[maybe_unused]] bool more)
 {
 	struct worker *w = (struct worker *)((char *)op - offsetof(struct worker, sync_op));
-	(void)more;
 	if (res < 0)
 		worker_die(w,
 			   "unit %s: its metadata in %s cannot be made durable: %s. Check the disk",
@@ -47,10 +46,9 @@ static void on_synced(struct ring_op *op, int res, bool more)
 	worker_action_done(w);
 }
 
-static void on_written(struct ring_op *op, int res, bool more)
+static void on_written(struct ring_op *op, int res, [[maybe_unused]] bool more)
 {
 	struct worker *w = (struct worker *)((char *)op - offsetof(struct worker, write_op));
-	(void)more;
 	if (res != META_SLOT_SIZE)
 		worker_die(w, "unit %s: its metadata in %s cannot be written: %s. Check the disk",
 			   w->conf.name, w->paths.meta, res < 0 ? strerror(-res) : "short write");
@@ -190,7 +188,7 @@ static bool still_whole(struct worker *w, const struct core_msg *msg)
  */
 static void renew_key(struct worker *w)
 {
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	uint8_t key[32];
 	bool learnt = memcmp(w->link_unit, w->core.d.unit_id, sizeof w->link_unit) != 0;
 	memcpy(w->link_unit, w->core.d.unit_id, sizeof w->link_unit);

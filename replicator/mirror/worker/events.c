@@ -76,7 +76,7 @@ static void on_link_note(void *ctx, enum vt_level level, const char *text)
 
 void worker_link_open(struct worker *w)
 {
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	struct link_config config = {
 	    .unit = w->conf.name,
 	    .port = w->conf.port,

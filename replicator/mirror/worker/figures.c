@@ -35,7 +35,7 @@ void worker_figures_follow(struct worker *w, uint64_t now)
 void worker_answer_figures(struct worker *w, uint32_t id)
 {
 	struct path_progress p;
-	struct statvfs fs = {0};
+	struct statvfs fs = {};
 	data_path_progress(w->path, &p);
 	fstatvfs(w->meta.fd[w->meta.current], &fs);
 	const uint64_t value[VT_FIGURES] = {

@@ -120,7 +120,7 @@ static void await_earlier_writes(struct worker *w)
 /* Opens the metadata. Returns true if one slot was damaged. */
 static bool open_metadata(struct worker *w)
 {
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	int damaged = 0;
 	if (metafile_open(&w->meta, w->paths.meta, &w->first, &damaged, &fail) < 0)
 		worker_die(w, "unit %s: %s", w->conf.name, fail.text);
@@ -141,7 +141,7 @@ static bool open_metadata(struct worker *w)
  */
 static bool open_changes(struct worker *w, const struct core_durable *durable)
 {
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	int rc = changes_open(&w->changes, w->paths.meta, w->paths.data, durable, &fail);
 	if (rc < 0 && durable && durable->map_base)
 		vt_log(VT_NOTICE, w->conf.name,
@@ -205,7 +205,7 @@ static void begin_core(struct worker *w)
 
 void worker_open_path(struct worker *w)
 {
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	if (!w->changes) /* an older copy of the data is used again: no map has followed it */
 		open_changes(w, NULL);
 	struct data_path_config config = {
@@ -244,7 +244,7 @@ static void usage(void)
 static void start(struct worker *w, const char *conf_dir, const char *run_dir, const char *log_dir,
 		  const char *unit)
 {
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	w->conf_dir = conf_dir;
 	snprintf(w->conf.name, sizeof w->conf.name, "%s", unit);
 	set_paths(w, run_dir, log_dir);

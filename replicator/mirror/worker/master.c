@@ -112,7 +112,7 @@ static enum core_departure departure(enum wmsg_left how)
 
 static void on_packet(struct worker *w, const struct wmsg_msg *m)
 {
-	struct core_event e = {0};
+	struct core_event e = {};
 	if (m->type == WMSG_ATTACH) {
 		w->master.attached = true;
 		on_attach(w, &m->u.attach);
@@ -168,10 +168,9 @@ static void on_packet(struct worker *w, const struct wmsg_msg *m)
 	worker_event(w, &e);
 }
 
-static void on_received(struct ring_op *op, int res, bool more)
+static void on_received(struct ring_op *op, int res, [[maybe_unused]] bool more)
 {
 	struct worker *w = (struct worker *)((char *)op - offsetof(struct worker, master.recv_op));
-	(void)more;
 	w->master.receiving = false;
 	if (w->master.dying_fd >= 0) {
 		close(w->master.dying_fd);
@@ -212,11 +211,10 @@ static void receive(struct worker *w)
 
 static void accept_next(struct worker *w);
 
-static void on_accepted(struct ring_op *op, int res, bool more)
+static void on_accepted(struct ring_op *op, int res, [[maybe_unused]] bool more)
 {
 	struct worker *w =
 	    (struct worker *)((char *)op - offsetof(struct worker, master.accept_op));
-	(void)more;
 	accept_next(w);
 	if (res < 0)
 		return;

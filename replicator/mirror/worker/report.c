@@ -188,7 +188,7 @@ static enum vt_mode mode_of(const struct worker *w)
 static void take_mode(struct worker *w, uint32_t id)
 {
 	struct vt_unitconf conf;
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	if (vt_unitconf_load(&conf, w->conf_dir, w->conf.name, &fail) < 0) {
 		worker_reply(w, id, -EINVAL, fail.text);
 		return;

@@ -107,7 +107,7 @@ static bool needs_the_space(const struct worker *w)
 static void make_room(struct worker *w)
 {
 	struct worker_undo *u = &w->undo;
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	if (!worker_undo_usable(w) || !needs_the_space(w))
 		return;
 	if (store_older_give_up(w->conf.store, &fail) < 0)
@@ -404,7 +404,7 @@ static void on_timer(struct ring_timer *t)
 
 static void exchange(struct worker *w)
 {
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	if (store_older_exchange(w->conf.store, &fail) < 0)
 		worker_die(w, "unit %s: the older copy in %s: %s. Check the disk", w->conf.name,
 			   w->conf.store, fail.text);
@@ -413,7 +413,7 @@ static void exchange(struct worker *w)
 void worker_undo_start(struct worker *w, bool damaged)
 {
 	struct worker_undo *u = &w->undo;
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	bool leads_back = w->first.standing == CORE_SYNCING && w->first.undo != 0;
 	int dir = open(w->conf.store, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
 	u->can = dir >= 0 && w->conf.undo != VT_UNDO_OFF && store_can_clone(dir);

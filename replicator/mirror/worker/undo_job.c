@@ -45,7 +45,7 @@ static void others_first(void)
 
 int worker_undo_job(int argc, char **argv)
 {
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	int rc;
 	if (argc < 4)
 		return WORKER_JOB_FAILED;

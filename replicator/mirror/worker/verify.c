@@ -34,7 +34,7 @@ static void replaced_dir(struct worker *w, char *out, size_t cap)
 static void start(struct worker *w, struct verify **v, uint32_t id, bool gentle)
 {
 	char dir[VT_PATH_MAX + 64], text[800];
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	const struct verify_config config = {.keep_dir = dir,
 					     .peer = w->who.peer_name,
 					     .silence_ns = SILENCE_S * 1000000000ull,

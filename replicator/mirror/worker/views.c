@@ -17,10 +17,9 @@ static bool is_fit(void *ctx)
 
 static void accept_next(struct worker *w);
 
-static void on_accepted(struct ring_op *op, int res, bool more)
+static void on_accepted(struct ring_op *op, int res, [[maybe_unused]] bool more)
 {
 	struct worker *w = (struct worker *)((char *)op - offsetof(struct worker, views.accept_op));
-	(void)more;
 	accept_next(w);
 	if (res >= 0)
 		views_add(w->path, res, is_fit, w);

@@ -26,7 +26,7 @@ void alarm_append_text(struct alarm_event *e, const char *fmt, ...)
 
 const char *alarm_time_text(int64_t time, int64_t now, char out[ALARM_TIME_TEXT])
 {
-	struct tm then = {0}, today = {0};
+	struct tm then = {}, today = {};
 	localtime_r(&(time_t){time}, &then);
 	localtime_r(&(time_t){now}, &today);
 	if (then.tm_yday == today.tm_yday && then.tm_year == today.tm_year)

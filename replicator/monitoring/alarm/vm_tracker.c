@@ -61,7 +61,7 @@ static void follow_failures(struct alarm_case *c, bool note_new)
 {
 	struct alarm_memory *m = c->memory;
 	enum { KEPT = sizeof m->failure / sizeof *m->failure };
-	uint64_t listed[KEPT] = {0};
+	uint64_t listed[KEPT] = {};
 	for (unsigned i = 0; i < KEPT; i++) {
 		const struct pacemaker_failure *f = last_failure(c, i);
 		if (!f)

@@ -141,7 +141,7 @@ static struct json_object *take_order(int fd)
 static int carry_out(enum vt_target_kind kind, const struct alert_order *order,
 		     struct json_object *message)
 {
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	if (vt_sender_check(kind, order->to, ROUTE_MS, &fail) < 0) {
 		fprintf(stderr, "%s\n", fail.text);
 		return EXIT_FAILURE;

@@ -65,7 +65,7 @@ static bool try_target(const struct vt_command *cmd, const struct vt_alertconf *
 		       const struct vt_target *target, struct json_object *message)
 {
 	struct alarm_delivery delivery;
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	const char *what = message ? "the test" : "the heartbeat";
 	if (alarm_delivery_start(&delivery, conf, target, message, &fail) == 0)
 		while (alarm_delivery_poll(&delivery, &fail) == -EINPROGRESS)
@@ -91,7 +91,7 @@ static bool try_target(const struct vt_command *cmd, const struct vt_alertconf *
 static enum exit_code test(const struct vt_command *cmd)
 {
 	struct vt_alertconf conf;
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	bool all_delivered = true;
 	if (vt_alertconf_load(&conf, VT_ALERT_CONF, &fail) < 0)
 		return vt_command_error(cmd, EX_FAILED, "%s; nothing was sent", fail.text);
@@ -160,7 +160,7 @@ static enum exit_code add(const struct vt_command *cmd, const char *address)
 {
 	char text[VT_CONF_FILE_MAX];
 	struct vt_alertconf conf;
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	if (share("before-alert") != EX_DONE)
 		return EX_FAILED;
 	int before = with_line(text, address, &conf, &fail);

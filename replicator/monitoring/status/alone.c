@@ -26,8 +26,8 @@ static void add(struct vt_kv *reply, unsigned n, const char *key, const char *va
 static void add_unit(struct vt_kv *reply, unsigned n, const char *unit, int limit_ms)
 {
 	struct vt_kv worker_reply;
-	struct vt_fail fail = {0};
-	struct status_names names = {0};
+	struct vt_fail fail = {};
+	struct status_names names = {};
 	int rc = -ETIMEDOUT;
 	if (limit_ms > 0)
 		rc = worker_ask(unit, "monitor", limit_ms, &worker_reply, &fail);

@@ -54,7 +54,7 @@ static void name_hosts(struct status_sample *sample)
 /* Parsing the pages costs more than fetching them, so it is skipped if they are unchanged. */
 int status_inspect_mirrors(struct status_sample *sample, const char *unit, struct vt_fail *fail)
 {
-	long from[VT_UNITS_MAX + 1] = {0};
+	long from[VT_UNITS_MAX + 1] = {};
 	uint64_t before = sample->signature, signature = 0;
 	unsigned pages = 0;
 	sample->list.count = sample->signature = 0;
@@ -133,7 +133,7 @@ static unsigned count_neighbours(const struct pacemaker_state *crm, const struct
  */
 static bool pacemaker_is_absent(int *known)
 {
-	struct vt_fail why = {0};
+	struct vt_fail why = {};
 	if (*known < 0) {
 		free(pacemaker_ask(PACEMAKER_STATUS_TIMEOUT_MS, &why));
 		*known = why.code != 0 && why.code != PACEMAKER_LATE;

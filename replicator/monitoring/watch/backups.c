@@ -52,7 +52,7 @@ static void refresh_own(struct watch *w)
 {
 	static struct backup_conf conf; /* large */
 	struct alarm_host_report *own = &w->report[0];
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	int rc = backup_conf_load(&conf, VT_BACKUP_CONF, &fail);
 	bool drills = has_drill_timer();
 	own->backups = 0;

@@ -92,7 +92,7 @@ static void follow_smart(struct watch_drives *d, int64_t clock_s, bool troubled)
 
 static void list_degraded(char *out, size_t cap)
 {
-	glob_t found = {0};
+	glob_t found = {};
 	glob(BLOCK_DIR "md*/md/degraded", 0, NULL, &found);
 	for (size_t i = 0; i < found.gl_pathc; i++) {
 		char missing[16];

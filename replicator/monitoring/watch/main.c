@@ -71,10 +71,9 @@ static void rest(struct watch *w)
 	watch_peer_listen(w, end_ns);
 }
 
-int main(int argc, char **argv)
+int main(int argc, [[maybe_unused]] char **argv)
 {
 	static struct watch w = {.post.conf.patience_s = VT_PATIENCE_S};
-	(void)argv;
 	if (argc != 1) {
 		fputs("vmtwin-watch has no options, and is started by systemd: vmtwin-watch(8)\n",
 		      stderr);

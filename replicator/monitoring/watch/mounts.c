@@ -10,7 +10,7 @@
 static uint64_t largest_bytes(const char *dir, const char *prefix)
 {
 	char pattern[PATH_MAX];
-	glob_t found = {0};
+	glob_t found = {};
 	uint64_t largest = 0;
 	snprintf(pattern, sizeof pattern, "%s/%s*", dir, prefix);
 	glob(pattern, GLOB_NOSORT, NULL, &found);

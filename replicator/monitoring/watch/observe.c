@@ -147,7 +147,7 @@ static void ask_pacemaker(struct watch *w)
 {
 	struct watch_observer *o = &w->observer;
 	uint64_t begun_ns = vt_boottime_ns();
-	struct vt_fail why = {0};
+	struct vt_fail why = {};
 	struct pacemaker_state *crm = pacemaker_ask(PACEMAKER_STATUS_TIMEOUT_MS, &why);
 	o->crm_late = why.code == PACEMAKER_LATE;
 	o->crm_misses = crm ? 0 : o->crm_misses + 1;

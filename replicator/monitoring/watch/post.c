@@ -36,7 +36,7 @@ void watch_post_configure(struct watch *w)
 {
 	struct watch_post *p = &w->post;
 	struct alarm_host_report *own = &w->report[0];
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	close_file();
 	uint64_t signature = watch_file_signature(VT_ALERT_CONF, 0);
 	if (signature == p->conf_signature || is_sending(p))
@@ -45,7 +45,7 @@ void watch_post_configure(struct watch *w)
 	own->misconfigured = vt_alertconf_load(&p->conf, VT_ALERT_CONF, &fail) < 0;
 	bool falls_back = own->misconfigured && own->targets == 0 &&
 			  vt_alertconf_load(&p->conf, SETTINGS_DIR "/" SETTINGS_SOUND_ALERTS,
-					    &(struct vt_fail){0}) == 0;
+					    &(struct vt_fail){}) == 0;
 	w->site.patience_s = p->conf.patience_s;
 	w->changed = true;
 	if (own->misconfigured)
@@ -144,7 +144,7 @@ static void tend_target(struct watch *w, unsigned i)
 {
 	struct watch_sender *c = &w->post.sender[i];
 	const struct vt_target *target = &w->post.conf.target[i];
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	bool ended;
 	if (c->delivery.pid)
 		ended = alarm_delivery_poll(&c->delivery, &fail) != -EINPROGRESS;
@@ -172,7 +172,7 @@ static void tend_heartbeat(struct watch *w)
 {
 	struct watch_sender *c = &w->post.heartbeat;
 	const struct vt_target *target = &w->post.conf.heartbeat;
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	bool due = target->text[0] && w->site.quorate && w->site.crm &&
 		   w->site.clock_s >= c->next_s && w->site.clock_s >= c->quiet_s;
 	bool ended = false;

@@ -73,7 +73,7 @@ struct evidence {
 
 static struct evidence evidence(const struct core_state *s, uint64_t now)
 {
-	struct evidence none = {0};
+	struct evidence none = {};
 	if (!s->pairing)
 		return none;
 	if (s->consent)

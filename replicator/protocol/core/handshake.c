@@ -80,7 +80,7 @@ static bool wants_pair(const struct core_state *s)
 static void send_hello(struct step *x)
 {
 	struct core_state *s = x->s;
-	struct core_hello now = {0};
+	struct core_hello now = {};
 	fill_hello(s, &now);
 	now.nonce = s->mine.nonce;
 	if (!now.nonce)
@@ -361,10 +361,10 @@ static void see_log(struct step *x, const struct core_eralog *log)
 		act_log_reason(x, CORE_REASON_TAIL_HERE);
 }
 
-void handshake_on_hello(struct step *x, bool own, uint64_t sender, const struct core_hello *hello)
+void handshake_on_hello(struct step *x, bool own, [[maybe_unused]] uint64_t sender,
+			const struct core_hello *hello)
 {
 	struct core_state *s = x->s;
-	(void)sender;
 	if (own) {
 		if (hello->nonce == s->mine.nonce)
 			s->mine_delivered = true;
@@ -403,7 +403,7 @@ void handshake_advance(struct step *x)
 	if (!may_pair(s, x->now))
 		return;
 	/* If our hello is out of date, a new one is sent with another nonce. */
-	struct core_hello now = {0};
+	struct core_hello now = {};
 	fill_hello(s, &now);
 	now.nonce = s->mine.nonce;
 	now.echo = s->mine.echo;

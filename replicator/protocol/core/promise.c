@@ -14,7 +14,7 @@
  */
 static uint64_t bound_ns(uint32_t lease_ms)
 {
-	return vt_timing_fence_ms(&(struct vt_cluster_timing){0}, lease_ms) * VT_NS_PER_MS;
+	return vt_timing_fence_ms(&(struct vt_cluster_timing){}, lease_ms) * VT_NS_PER_MS;
 }
 
 /* Returns true if a fencing is pending or has happened. A promise must not keep that peer alive. */

@@ -117,7 +117,7 @@ int vt_ctl_call(const struct vt_kv *request, struct vt_kv *reply, int timeout_ms
 {
 	uint8_t msg[VT_CTL_MSG_MAX] __attribute__((aligned(8)));
 	uint64_t deadline_ns = vt_boottime_in_ms(timeout_ms);
-	struct ucred who = {0};
+	struct ucred who = {};
 	vt_kv_init(reply);
 	ssize_t len = vt_ctl_encode_request(request, msg, sizeof msg);
 	if (len < 0)

@@ -96,11 +96,10 @@ static void take_request(struct vt_ipcs_conn *conn, const void *msg, size_t len)
 	ipcs->ops->request(ipcs->ctx, conn, &kv);
 }
 
-static int32_t on_packet(int32_t fd, int32_t revents, void *data)
+static int32_t on_packet(int32_t fd, [[maybe_unused]] int32_t revents, void *data)
 {
 	_Alignas(8) char msg[VT_CTL_MSG_MAX];
 	struct vt_ipcs_conn *conn = data;
-	(void)revents;
 	ssize_t n = recv(fd, msg, sizeof msg, MSG_TRUNC);
 	if (n < 0 && (errno == EAGAIN || errno == EINTR))
 		return 0;
@@ -115,10 +114,9 @@ static int32_t on_packet(int32_t fd, int32_t revents, void *data)
 	return 0;
 }
 
-static int32_t on_client(int32_t listen_fd, int32_t revents, void *data)
+static int32_t on_client(int32_t listen_fd, [[maybe_unused]] int32_t revents, void *data)
 {
 	struct vt_ipcs *ipcs = data;
-	(void)revents;
 	int fd = accept4(listen_fd, NULL, NULL, SOCK_CLOEXEC | SOCK_NONBLOCK);
 	if (fd < 0)
 		return 0;

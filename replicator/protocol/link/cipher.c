@@ -12,7 +12,7 @@ void tls_cipher_end(struct tls_cipher *c)
 {
 	if (c->aead)
 		gnutls_aead_cipher_deinit(c->aead);
-	*c = (struct tls_cipher){0};
+	*c = (struct tls_cipher){};
 }
 
 bool tls_cipher_has_key(const struct tls_cipher *c)

@@ -141,7 +141,7 @@ void link_conn_start_tls(struct link_conn *c)
 	link_conn_pump(c);
 }
 
-static void unreachable(struct link_conn *c, const char *why)
+static void note_unreachable(struct link_conn *c, const char *why)
 {
 	struct link *link = c->link;
 	if (!c->spare && vt_boottime_ns() - link->enabled_ns > LINK_HANDSHAKE_NS)
@@ -153,10 +153,9 @@ static void unreachable(struct link_conn *c, const char *why)
 	link_conn_fail(c, "cannot connect to %s: %s", c->who, why);
 }
 
-static void on_connect(struct ring_op *op, int res, bool more)
+static void on_connect(struct ring_op *op, int res, [[maybe_unused]] bool more)
 {
 	struct link_conn *c = ((struct link_op *)op)->conn;
-	(void)more;
 	c->connect.busy = false;
 	if (c->state == CONN_DEAD)
 		return;
@@ -164,7 +163,7 @@ static void on_connect(struct ring_op *op, int res, bool more)
 		link_conn_start_tls(c);
 		return;
 	}
-	unreachable(c, strerror(-res));
+	note_unreachable(c, strerror(-res));
 }
 
 /* ---- frames out ---- */
@@ -249,10 +248,9 @@ void link_conn_flush(struct link_conn *c)
 	c->send.busy = true;
 }
 
-static void on_send(struct ring_op *op, int res, bool more)
+static void on_send(struct ring_op *op, int res, [[maybe_unused]] bool more)
 {
 	struct link_conn *c = ((struct link_op *)op)->conn;
-	(void)more;
 	c->send.busy = false;
 	if (res > 0)
 		tls_sent(&c->tls, (size_t)res);
@@ -262,10 +260,9 @@ static void on_send(struct ring_op *op, int res, bool more)
 
 /* ---- frames in ---- */
 
-static void on_recv(struct ring_op *op, int res, bool more)
+static void on_recv(struct ring_op *op, int res, [[maybe_unused]] bool more)
 {
 	struct link_conn *c = ((struct link_op *)op)->conn;
-	(void)more;
 	c->recv.busy = false;
 	if (c->state == CONN_DEAD)
 		return;
@@ -465,7 +462,7 @@ static void on_timer(struct ring_timer *timer)
 	struct link *link = c->link;
 	uint64_t now = vt_boottime_ns();
 	if (c->state == CONN_CONNECTING) {
-		unreachable(c, "no answer");
+		note_unreachable(c, "no answer");
 		return;
 	}
 	if (c->state == CONN_HELLO && !link->up)

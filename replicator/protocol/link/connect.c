@@ -81,13 +81,12 @@ static void bound_half_open(struct link *link)
 		link_conn_fail(oldest, "too many handshakes at once");
 }
 
-static void on_accept(struct ring_op *op, int res, bool more)
+static void on_accept(struct ring_op *op, int res, [[maybe_unused]] bool more)
 {
 	struct link_listener *l =
 	    (struct link_listener *)((char *)op - offsetof(struct link_listener, op));
 	struct link *link = l->link;
 	char who[INET6_ADDRSTRLEN + 1];
-	(void)more;
 	l->busy = false;
 	if (link->closing || l->fd < 0) {
 		if (res >= 0)
@@ -195,7 +194,7 @@ int link_listen(struct link *link, bool patient, struct vt_fail *fail)
 	if (link->config.rings == 0 || link->config.rings > WMSG_RINGS)
 		return vt_fail(fail, -EINVAL, "unit %s has no address to listen on", link->unit);
 	for (unsigned i = 0; i < link->config.rings; i++) {
-		struct vt_fail one = {0};
+		struct vt_fail one = {};
 		const char *at = link->config.self_addr[i];
 		if (!link_is_address(at) || listener_at(link, at))
 			continue;
@@ -230,7 +229,7 @@ static int ring_of(const struct link *link, const char *at)
 
 void link_listen_follow(struct link *link)
 {
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	ring_timer_cancel(link->ring, &link->relisten);
 	for (struct link_listener *l = link->listeners; l; l = l->next) {
 		int ring = ring_of(link, l->at);

@@ -75,10 +75,9 @@ static ssize_t pull(gnutls_transport_ptr_t ptr, void *data, size_t n)
 	return (ssize_t)n;
 }
 
-static int pull_ready(gnutls_transport_ptr_t ptr, unsigned ms)
+static int pull_ready(gnutls_transport_ptr_t ptr, [[maybe_unused]] unsigned ms)
 {
 	struct tls_session *s = ptr;
-	(void)ms;
 	return s->in_len > s->in_pos;
 }
 
@@ -136,7 +135,7 @@ void tls_close(struct tls_session *s)
 		gnutls_deinit(s->gnutls);
 	tls_records_end(s);
 	free(s->in);
-	*s = (struct tls_session){0};
+	*s = (struct tls_session){};
 }
 
 int tls_handshake(struct tls_session *s)

@@ -199,9 +199,8 @@ static int unanswered(const struct link_tunnel *t, ssize_t rc, struct vt_fail *f
 	return broken(t, rc, fail);
 }
 
-static bool is_ours(void *ctx, const char *identity)
+static bool is_ours(void *, const char *identity)
 {
-	(void)ctx;
 	return strcmp(identity, IDENTITY) == 0;
 }
 

@@ -57,26 +57,23 @@ static enum vt_cpg_change change_of(uint32_t reason)
 	}
 }
 
-static void on_deliver(cpg_handle_t handle, const struct cpg_name *group, uint32_t node,
-		       uint32_t pid, void *msg, size_t len)
+static void on_deliver(cpg_handle_t handle, const struct cpg_name *, uint32_t node, uint32_t pid,
+		       void *msg, size_t len)
 {
 	void *context = NULL;
-	(void)group;
 	if (cpg_context_get(handle, &context) != CS_OK || !context)
 		return;
 	struct vt_cpg *cpg = context;
 	cpg->ops->message(cpg->ctx, member_id(node, pid), msg, len);
 }
 
-static void on_confchg(cpg_handle_t handle, const struct cpg_name *group,
+static void on_confchg(cpg_handle_t handle, const struct cpg_name *,
 		       const struct cpg_address *member, size_t members,
 		       const struct cpg_address *left, size_t lefts,
-		       const struct cpg_address *joined, size_t joins)
+		       const struct cpg_address *joined, [[maybe_unused]] size_t joins)
 {
 	void *context = NULL;
-	(void)group;
 	(void)joined; /* the member list has them, and those who were there before us */
-	(void)joins;
 	if (cpg_context_get(handle, &context) != CS_OK || !context)
 		return;
 	struct vt_cpg *cpg = context;

@@ -13,11 +13,10 @@ struct vt_quorum {
 	void *ctx;
 };
 
-static void on_notify(quorum_handle_t handle, uint32_t quorate, uint64_t ring_seq, uint32_t nodes,
-		      uint32_t *node)
+static void on_notify(quorum_handle_t handle, uint32_t quorate, [[maybe_unused]] uint64_t ring_seq,
+		      uint32_t nodes, uint32_t *node)
 {
 	const void *context = NULL;
-	(void)ring_seq;
 	if (quorum_context_get(handle, &context) != CS_OK || !context)
 		return;
 	const struct vt_quorum *quorum = context;

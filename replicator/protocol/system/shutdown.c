@@ -16,9 +16,9 @@ struct vt_shutdown {
 /* The library's callback has no context; a process has one connection. */
 static struct vt_shutdown *only;
 
-static void on_shutdown(corosync_cfg_handle_t handle, corosync_cfg_shutdown_flags_t flags)
+static void on_shutdown(corosync_cfg_handle_t handle,
+			[[maybe_unused]] corosync_cfg_shutdown_flags_t flags)
 {
-	(void)flags;
 	corosync_cfg_replyto_shutdown(handle, COROSYNC_CFG_SHUTDOWN_FLAG_YES);
 	if (only)
 		only->fn(only->ctx);

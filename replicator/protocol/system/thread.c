@@ -46,10 +46,9 @@ static int start(int (*work)(void *arg), void *arg)
 	return -1;
 }
 
-static void answered(struct ring_op *op, int res, bool more)
+static void answered(struct ring_op *op, int res, [[maybe_unused]] bool more)
 {
 	struct ring_thread *thread = (struct ring_thread *)op;
-	(void)more;
 	if (thread->fd < 0) {
 		thread->done(thread, -ENOMEM, false);
 		return;

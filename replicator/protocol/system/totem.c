@@ -27,7 +27,7 @@ static bool is_set(cmap_handle_t map, const char *key)
 static bool ask_votes(struct votequorum_info *info)
 {
 	votequorum_handle_t handle;
-	votequorum_callbacks_t none = {0};
+	votequorum_callbacks_t none = {};
 	if (votequorum_initialize(&handle, &none) != CS_OK)
 		return false;
 	/* This special node id means the local node. */

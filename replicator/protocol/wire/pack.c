@@ -69,5 +69,5 @@ void pack_free(struct packer *p)
 	ZSTD_freeCCtx(p->zstd_out);
 	ZSTD_freeDCtx(p->zstd_in);
 	free(p->packed);
-	*p = (struct packer){0};
+	*p = (struct packer){};
 }

@@ -137,7 +137,7 @@ void vt_image_blank(uint8_t head[VT_IMAGE_SECTOR])
 
 int vt_image_read(int fd, struct vt_image *out, char name[VT_PATH_MAX])
 {
-	uint8_t head[VT_IMAGE_HEAD] = {0};
+	uint8_t head[VT_IMAGE_HEAD] = {};
 	struct stat st;
 	name[0] = '\0';
 	if (fstat(fd, &st) != 0)
@@ -187,7 +187,7 @@ static int read_text(int fd, uint64_t offset, uint64_t len, char *out, size_t ca
 /* Reads the names in the header's extensions. Returns 0 or a negative errno. */
 static int read_extensions(int fd, const struct vt_image *image, struct vt_image_names *out)
 {
-	uint8_t head[VT_IMAGE_HEAD + 24] = {0}, word[8];
+	uint8_t head[VT_IMAGE_HEAD + 24] = {}, word[8];
 	if (pread(fd, head, sizeof head, 0) < 0)
 		return -errno;
 	uint64_t at = big_endian(head + 4, 4) > 2 ? big_endian(head + 100, 4) : VERSION_2_HEAD;

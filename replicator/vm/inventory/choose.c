@@ -39,10 +39,9 @@ bool inventory_needs_scan(const struct inventory *inventory)
 typedef bool means_fn(const struct choosing *c, const struct inventory_want *want,
 		      const struct inventory_disk *disk);
 
-static bool names_top(const struct choosing *c, const struct inventory_want *want,
+static bool names_top(const struct choosing *, const struct inventory_want *want,
 		      const struct inventory_disk *disk)
 {
-	(void)c;
 	return same(want->path, disk->top->path);
 }
 

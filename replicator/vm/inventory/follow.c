@@ -14,10 +14,9 @@ static bool same(const char *a, const char *b)
 
 /* ---- which disk it is ------------------------------------------------------------------------ */
 
-static bool has_its_top(const struct following *f, const struct inventory_disk *disk,
+static bool has_its_top(const struct following *, const struct inventory_disk *disk,
 			const struct inventory_disk *old)
 {
-	(void)f;
 	return inventory_layer_in(disk, old->top->path) != NULL;
 }
 
@@ -131,7 +130,7 @@ static void stamp_layers(const struct following *f, struct inventory_disk *disk,
 		bool is_written = in_use && (layer == disk->top || same(layer->path, disk->job));
 		if (layer->in_unit && !is_written)
 			image = images_get(f->images, layer->path);
-		layer->stamp = image ? image->stamp : (struct image_stamp){0};
+		layer->stamp = image ? image->stamp : (struct image_stamp){};
 		layer->opened &= in_use && layer != disk->top;
 	}
 }
@@ -351,7 +350,7 @@ static void list_others(const struct following *f)
 	for (unsigned i = 0; backup_files && i < backup_files->len; i++)
 		if (!is_written_by_vm(f, backup_files->pdata[i]))
 			add_other(f, &others, backup_files->pdata[i], VM_WRITER_OTHER,
-				  (struct image_stamp){0});
+				  (struct image_stamp){});
 	f->inventory->others = others;
 }
 

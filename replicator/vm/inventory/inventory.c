@@ -60,7 +60,7 @@ struct inventory_former *inventory_add_former(struct inventory *inventory, const
 	}
 	former->made_for = made_for;
 	former->fate = fate;
-	former->base = (struct image_stamp){0};
+	former->base = (struct image_stamp){};
 	return former;
 }
 
@@ -134,7 +134,7 @@ bool inventory_is_wanted(const struct inventory_want *wants, const char *path)
 
 static bool has_stamp(const struct inventory_layer *layer)
 {
-	return !images_same_stamp(layer->stamp, (struct image_stamp){0});
+	return !images_same_stamp(layer->stamp, (struct image_stamp){});
 }
 
 bool inventory_has_changed(const struct inventory_layer *layer, struct images *images)

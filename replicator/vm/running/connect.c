@@ -4,10 +4,8 @@
 #include <libvirt/virterror.h>
 #include <stddef.h>
 
-static void ignore_error(void *ctx, virErrorPtr error)
+static void ignore_error(void *, [[maybe_unused]] virErrorPtr error)
 {
-	(void)ctx;
-	(void)error;
 }
 
 virConnectPtr vm_libvirt_open(const char *uri)

@@ -21,7 +21,7 @@ const char *vm_uuid(virDomainPtr dom, char out[VT_UUID_TEXT])
 /* The definition is read from the store, because the unit's directory may not be mounted. */
 static struct def_vm read_definition(const struct vt_unitconf *unit)
 {
-	struct vt_fail doubt = {0};
+	struct vt_fail doubt = {};
 	const char *path = unit->drbd ? VT_WORD(VT_DOMAIN_DIR "/%s.xml", unit->name)
 				      : VT_WORD("%s/data/%s.xml", unit->store, unit->domain);
 	char *xml = vm_read_file(path, &doubt, NULL);

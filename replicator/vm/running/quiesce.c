@@ -66,7 +66,7 @@ static void leave_to_thawer(int handle, const char *unit, virDomainPtr dom)
 
 int vm_quiesce_thaw(int handle, const char *unit, virDomainPtr dom, struct vt_fail *fail)
 {
-	struct vt_fail why = {0};
+	struct vt_fail why = {};
 	int thawed = vm_agent_thaw(dom, &why);
 	if (thawed >= 0) {
 		vm_quiesce_unmark(handle, unit);

@@ -86,7 +86,7 @@ static void log_delay(const struct guest *g, const char *why)
 static void thaw_until_done(const struct guest *g)
 {
 	for (bool delayed = false; is_marked(g); delayed = true) {
-		struct vt_fail fail = {0};
+		struct vt_fail fail = {};
 		alarm(TRY_S);
 		int thawed = try_once(g, &fail);
 		if (thawed > 0 || (thawed == 0 && delayed))

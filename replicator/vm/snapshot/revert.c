@@ -110,7 +110,7 @@ static int plan_disks(struct planning *p, const struct def_vm *def)
 int snapshot_plan_revert(struct records *r, const struct vt_unitconf *unit,
 			 struct snapshot_revert *plan, struct vt_fail *fail)
 {
-	struct vt_fail doubt = {0}, why = {0};
+	struct vt_fail doubt = {}, why = {};
 	const char *path = VT_WORD("%s/" SNAPSHOT_DIR "/" SNAPSHOT_DEFINITION, unit->directory);
 	g_autofree char *text = vm_read_file(path, &doubt, &why);
 	if (!text || doubt.code != 0)

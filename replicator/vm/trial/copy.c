@@ -153,9 +153,8 @@ static bool fit_graphics(xmlNode *n, const struct trial_copy *how)
 }
 
 /* The audio device stays, because other devices refer to its id. */
-static bool fit_audio(xmlNode *n, const struct trial_copy *how)
+static bool fit_audio(xmlNode *n, const struct trial_copy *)
 {
-	(void)how;
 	if (vt_xml_has(n, "type", "spice"))
 		return true;
 	keep_only(n, "");
@@ -164,9 +163,8 @@ static bool fit_audio(xmlNode *n, const struct trial_copy *how)
 	return true;
 }
 
-static bool fit_redirection(xmlNode *n, const struct trial_copy *how)
+static bool fit_redirection(xmlNode *n, const struct trial_copy *)
 {
-	(void)how;
 	drop_all(n, "log");
 	return vt_word_in(OWN_LINES, vt_xml_attr(n, "type"));
 }

@@ -28,7 +28,7 @@ static bool read_blank_head(const struct vt_layer *image, uint8_t head[VT_IMAGE_
 /* The first sector is written also for a raw image, because a hole is read with any alignment. */
 static bool fill(int fd, const struct vt_layer *image, uid_t user, gid_t group)
 {
-	uint8_t head[VT_IMAGE_SECTOR] = {0};
+	uint8_t head[VT_IMAGE_SECTOR] = {};
 	struct stat st;
 	if (vm_stat_unsealed(image->now, &st) != 0 || !S_ISREG(st.st_mode) ||
 	    (image->qcow2 && !read_blank_head(image, head)))

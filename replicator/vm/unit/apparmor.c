@@ -155,7 +155,7 @@ int apparmor_allow(const char *unit, const char *directory, struct vt_fail *fail
 
 int apparmor_drop_denial(const char *dir, const char *uuid, const char *image, struct vt_fail *fail)
 {
-	struct vt_fail doubt, why = {0};
+	struct vt_fail doubt, why = {};
 	const char *path = VT_WORD("%s/libvirt/libvirt-%s.files", dir, uuid);
 	const char *denial = VT_WORD("  deny \"%s\" w,\n", image);
 	char *rules = vm_read_file(path, &doubt, &why);

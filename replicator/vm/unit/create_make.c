@@ -107,7 +107,7 @@ void create_undo(const struct create_job *job)
 static int move_files(const struct create_job *job, struct vt_fail *fail)
 {
 	const char *dir = job->conf.directory;
-	struct vt_fail why = {0};
+	struct vt_fail why = {};
 	int rc = dir_move(dir, job->data, false);
 	if (rc < 0 && dir_kind(job->data) != DIR_ABSENT)
 		return vt_fail(fail, rc,

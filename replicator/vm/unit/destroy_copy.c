@@ -137,7 +137,7 @@ int destroy_take_copy(const struct destroy_job *j, struct vt_fail *fail)
 int destroy_keep_other_copy(struct destroy_job *j, struct vt_fail *fail)
 {
 	char other[DIR_PATH_MAX];
-	struct vt_fail why = {0};
+	struct vt_fail why = {};
 	if (!j->two)
 		return 0;
 	int rc = dir_join(other, j->conf.store, "before/data");

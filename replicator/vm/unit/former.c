@@ -57,7 +57,7 @@ bool former_read(const char *file, struct vt_unitconf *unit, bool *is_old_copy)
 {
 	char stamp[STAMP_TEXT];
 	struct json_object *json = vt_json_load(VT_WORD(FORMER_DIR "/%s", file));
-	*unit = (struct vt_unitconf){0};
+	*unit = (struct vt_unitconf){};
 	g_strlcpy(unit->name, vt_json_get_text(json, "unit"), sizeof unit->name);
 	g_strlcpy(unit->domain, vt_json_get_text(json, "domain"), sizeof unit->domain);
 	g_strlcpy(unit->directory, vt_json_get_text(json, "directory"), sizeof unit->directory);

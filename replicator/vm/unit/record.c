@@ -50,7 +50,7 @@ static void print_record(FILE *out, const struct meta_record *rec)
 static int read_slot(const char *store, int slot, char *path, struct meta_record *rec, time_t *when)
 {
 	uint8_t bytes[META_SLOT_SIZE];
-	struct stat st = {0};
+	struct stat st = {};
 	if (dir_join(path, store, slot == 0 ? "meta/slot0" : "meta/slot1") < 0)
 		return -ENAMETOOLONG;
 	int fd = open(path, O_RDONLY | O_CLOEXEC | O_NOFOLLOW);
@@ -74,8 +74,8 @@ static int read_slot(const char *store, int slot, char *path, struct meta_record
 static int read_both(const char *store, struct meta_record *out, time_t *when, int *damaged)
 {
 	char path[DIR_PATH_MAX];
-	struct meta_record rec[2] = {0};
-	time_t at[2] = {0};
+	struct meta_record rec[2] = {};
+	time_t at[2] = {};
 	int rc[2];
 	for (int i = 0; i < 2; i++)
 		rc[i] = read_slot(store, i, path, &rec[i], &at[i]);
@@ -100,7 +100,7 @@ int record_read(const char *store, struct meta_record *out, time_t *when)
 
 int record_read_as_worker(const char *store, struct core_durable *out, time_t *when)
 {
-	struct meta_record rec = {0};
+	struct meta_record rec = {};
 	int damaged = 0, rc = read_both(store, &rec, when, &damaged);
 	*out = rec.durable;
 	if (damaged)
@@ -111,7 +111,7 @@ int record_read_as_worker(const char *store, struct core_durable *out, time_t *w
 static void print_slot(FILE *out, const char *store, int slot)
 {
 	char path[DIR_PATH_MAX];
-	struct meta_record rec = {0};
+	struct meta_record rec = {};
 	time_t when = 0;
 	int rc = read_slot(store, slot, path, &rec, &when);
 	fprintf(out, "%s, written ", slot_names[slot]);

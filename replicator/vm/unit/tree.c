@@ -172,7 +172,7 @@ static int read_tree(struct tree *tree, const char *dir, bool linked, struct vt_
 	struct reader r = {.tree = tree, .dir = dir, .fail = fail, .linked = linked};
 	char path[4096];
 	char *const roots[] = {path, NULL};
-	*tree = (struct tree){0};
+	*tree = (struct tree){};
 	snprintf(path, sizeof path, "%s", dir);
 	FTS *fts = fts_open(roots, FTS_PHYSICAL | FTS_NOCHDIR, NULL);
 	if (!fts)
@@ -202,5 +202,5 @@ int tree_scan_linked(struct tree *tree, const char *dir, struct vt_fail *fail)
 void tree_free(struct tree *tree)
 {
 	free(tree->inode);
-	*tree = (struct tree){0};
+	*tree = (struct tree){};
 }

@@ -92,7 +92,7 @@ static int by_libvirt_within(const char *unit, const char *domain, int limit_ms)
 
 int main(int argc, char **argv)
 {
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	vt_log_setup("vmtwin-vmdown", VT_INFO);
 	int limit_ms =
 	    argc == 4 && strspn(argv[3], "0123456789") == strlen(argv[3]) ? atoi(argv[3]) : -1;

@@ -125,7 +125,7 @@ static void release(struct pause *p)
 
 static int run(struct pause *p)
 {
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	const char *why = NULL;
 	take_orders(p, -1);
 	suspend_start(p->domain);

@@ -12,7 +12,7 @@ static struct vt_fail fail;
 static int fed(const char *text)
 {
 	fence_options_init(&o);
-	fail = (struct vt_fail){0};
+	fail = (struct vt_fail){};
 	return fence_options_stdin(&o, text, strlen(text), &fail);
 }
 
@@ -23,7 +23,7 @@ static int given(const char *const *argv)
 	while (argv[argc])
 		argc++;
 	fence_options_init(&o);
-	fail = (struct vt_fail){0};
+	fail = (struct vt_fail){};
 	return fence_options_argv(&o, argc, argv, &fail);
 }
 
@@ -35,9 +35,8 @@ static void refused(int rc, const char *word)
 		fail_msg("\"%s\" does not say \"%s\"", fail.text, word);
 }
 
-static void defaults(void **state)
+static void defaults(void **)
 {
-	(void)state;
 	assert_int_equal(fed(""), 0);
 	assert_int_equal(o.action, FENCE_REBOOT);
 	assert_int_equal(o.delay_s, 0);
@@ -48,9 +47,8 @@ static void defaults(void **state)
 	refused(fence_options_check(&o, &fail), "the action reboot needs a host");
 }
 
-static void every_name(void **state)
+static void every_name(void **)
 {
-	(void)state;
 	assert_int_equal(fed("action=off\nplug=two\nnodename=n2\ndelay=3\nwait_timeout=70\nverbose="
 			     "1\nquiet=yes\n"
 			     "debug_file=/tmp/a=b\nhelp=on\nversion=true"),
@@ -66,9 +64,8 @@ static void every_name(void **state)
 	assert_int_equal(fence_options_check(&o, &fail), 0);
 }
 
-static void every_action(void **state)
+static void every_action(void **)
 {
-	(void)state;
 	for (int i = 0; i < FENCE_ACTIONS; i++) {
 		char line[64];
 		snprintf(line, sizeof line, "action=%s\n", fence_action_name((enum fence_action)i));
@@ -85,9 +82,8 @@ static void every_action(void **state)
 	assert_string_equal(fence_action_name(FENCE_ACTIONS), "?");
 }
 
-static void a_plug_before_a_nodename(void **state)
+static void a_plug_before_a_nodename(void **)
 {
-	(void)state;
 	assert_int_equal(fed("plug=two\nnodename=three\n"), 0);
 	assert_string_equal(fence_options_node(&o), "two");
 	assert_int_equal(fed("nodename=three\nport=two\n"), 0);
@@ -98,9 +94,8 @@ static void a_plug_before_a_nodename(void **state)
 	assert_string_equal(fence_options_node(&o), "three");
 }
 
-static void the_last_counts(void **state)
+static void the_last_counts(void **)
 {
-	(void)state;
 	assert_int_equal(fed("plug=a\nport=b\naction=on\noption=off\nverbose=1\nverbose=0\ndelay="
 			     "4\ndelay=\nwait_timeout=1\nwait-timeout=\n"),
 			 0);
@@ -115,9 +110,8 @@ static void the_last_counts(void **state)
 	assert_int_equal(o.wait_timeout_s, FENCE_WAIT_TIMEOUT_S);
 }
 
-static void blanks_and_comments(void **state)
+static void blanks_and_comments(void **)
 {
-	(void)state;
 	assert_int_equal(fed("\n\n \t \r\n# plug=no\n  # plug=no\n \tplug=two \r\n\"\nplug\n"), 0);
 	assert_string_equal(o.plug, ""); /* "plug" without a value: as if not given */
 	assert_string_equal(o.ignored, "\"");
@@ -129,10 +123,9 @@ static void blanks_and_comments(void **state)
 	assert_string_equal(o.plug, "\"");
 }
 
-static void unknown_names_are_noted(void **state)
+static void unknown_names_are_noted(void **)
 {
 	char text[4096] = "";
-	(void)state;
 	assert_int_equal(fed("ip=1\npcmk_host_list=a\ncrm_feature_set=3\nCRM_meta_timeout="
 			     "1\npassword=secret\n=x\nplugs=1\nplu=1\nverbose=maybe\n"),
 			 0);
@@ -147,9 +140,8 @@ static void unknown_names_are_noted(void **state)
 	assert_string_equal(o.ignored + strlen(o.ignored) - 5, ", ...");
 }
 
-static void values_that_make_no_sense(void **state)
+static void values_that_make_no_sense(void **)
 {
-	(void)state;
 	refused(fed("delay=1.5"), "'1.5' is not a number of seconds");
 	refused(fed("delay=5s"), "delay");
 	refused(fed("delay=-1"), "delay");
@@ -166,7 +158,7 @@ static void values_that_make_no_sense(void **state)
 }
 
 /* As people write and save such a file. An action that is overlooked would be a reset. */
-static void typed_by_hand(void **state)
+static void typed_by_hand(void **)
 {
 	static const char *const texts[] = {
 	    "action = status\nplug = two",
@@ -178,7 +170,6 @@ static void typed_by_hand(void **state)
 	    "plug=two\naction\xc2\xa0=\xc2\xa0status",
 	    "\xef\xbb\xbf# a comment\naction=status\nport=two",
 	};
-	(void)state;
 	for (size_t i = 0; i < sizeof texts / sizeof texts[0]; i++) {
 		assert_int_equal(fed(texts[i]), 0);
 		assert_int_equal(o.action, FENCE_STATUS);
@@ -187,10 +178,9 @@ static void typed_by_hand(void **state)
 	}
 }
 
-static void limits_of_names(void **state)
+static void limits_of_names(void **)
 {
 	char text[FENCE_PATH_MAX + 64];
-	(void)state;
 	snprintf(text, sizeof text, "plug=%0*d", FENCE_NODE_MAX, 0);
 	assert_int_equal(fed(text), 0);
 	assert_int_equal(strlen(o.plug), FENCE_NODE_MAX);
@@ -203,10 +193,9 @@ static void limits_of_names(void **state)
 	refused(fed(text), "too long");
 }
 
-static void limits_of_the_input(void **state)
+static void limits_of_the_input(void **)
 {
 	static char text[FENCE_INPUT_MAX + 2];
-	(void)state;
 	memset(text, 'x', sizeof text);
 	text[FENCE_LINE_MAX] = '\0';
 	assert_int_equal(fed(text), 0);
@@ -225,9 +214,8 @@ static void limits_of_the_input(void **state)
 	assert_int_equal(fence_options_stdin(&o, NULL, 0, &fail), 0);
 }
 
-static void command_line(void **state)
+static void command_line(void **)
 {
-	(void)state;
 	assert_int_equal(ARGV("-o", "off", "-n", "two", "-vq", "-D", "/f", "--delay", "2",
 			      "--wait-timeout=7"),
 			 0);
@@ -250,9 +238,8 @@ static void command_line(void **state)
 	assert_true(o.version && !o.verbose);
 }
 
-static void command_line_mistakes(void **state)
+static void command_line_mistakes(void **)
 {
-	(void)state;
 	refused(ARGV("-x"), "unknown option '-x'");
 	refused(ARGV("-vx"), "unknown option '-x'");
 	refused(ARGV("--frob"), "unknown option '--frob'; see");
@@ -270,9 +257,8 @@ static void command_line_mistakes(void **state)
 	refused(ARGV("-o", "fence"), "unknown action 'fence'");
 }
 
-static void before_names_one_device(void **state)
+static void before_names_one_device(void **)
 {
-	(void)state;
 	assert_int_equal(fed("before=power-host1"), 0);
 	assert_string_equal(o.before, "power-host1");
 	refused(fed("before=a,b"), "not the id of one fence device");

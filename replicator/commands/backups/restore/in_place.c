@@ -156,7 +156,7 @@ static enum exit_code fetch(const struct place *p, bool is_mixed)
 
 static enum exit_code swap(const struct place *p, bool is_mixed)
 {
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	struct job *job = p->job;
 	job_record_set_words(&job->record, ARGV("restore", job->unit));
 	if (job_phase(job, is_mixed ? VT_RESTORE_REPLACING : VT_RESTORE_STOPPING) != EX_DONE)

@@ -43,7 +43,7 @@ static enum exit_code wait_for_adoption(struct job *job)
 
 static enum exit_code plan(struct making *m, struct protect *p)
 {
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	char parent[DIR_PATH_MAX];
 	const struct pacemaker_node *self = job_node(m->job, m->job->self);
 	if (self && self->standby)
@@ -130,7 +130,7 @@ static enum exit_code fetch(struct making *m, const char *work)
 /* A VM that has this UUID is ours only if an earlier run has defined it with these files. */
 static enum exit_code define_as(struct making *m, const char *path, const char *uuid)
 {
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	const char *domain = m->r->backup->domain, *directory = m->conf.directory;
 	struct adopted_vm vm = {.only_planned = true};
 	if (job_find_domain(m->job, JOB_ANY_UUID, uuid) > 0 ||

@@ -60,7 +60,7 @@ static int failed(const struct preparing *p, int rc, const char *path)
  */
 static char *read_xml(const struct preparing *p, const char *name, struct vm_saved *saved)
 {
-	struct vt_fail doubt = {0}, why = {0};
+	struct vt_fail doubt = {}, why = {};
 	char *text = vm_read_file(VT_WORD("%s/%s", p->files->at, name), &doubt, &why);
 	if (!text) {
 		vt_fail(p->fail, why.code, "cannot read %s of the backup: %s", name, why.text);
@@ -420,7 +420,7 @@ static int move_records(struct preparing *p)
 static int fit_new_vm(struct preparing *p)
 {
 	const struct restore_files *f = p->files;
-	struct vt_fail why = {0};
+	struct vt_fail why = {};
 	struct vm_states states;
 	vm_spare_list(&p->def, f->directory, &states);
 	for (unsigned i = 0; i < states.count; i++) {

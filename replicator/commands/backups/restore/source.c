@@ -24,7 +24,7 @@
 
 static enum exit_code choose_point(struct restore *r)
 {
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	int rc = backup_conf_load(&r->backups.conf, VT_BACKUP_CONF, &fail);
 	if (rc == -ENOENT && r->backups.conf.declined)
 		return job_fail(r->job, "%s", fail.text);
@@ -59,7 +59,7 @@ static bool has_definition(const char *directory)
 
 static enum exit_code inspect_directory(struct restore *r)
 {
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	struct tree tree;
 	if (!has_definition(r->from) && !has_definition(VT_WORD("%s/" BACKUP_FILES, r->from)))
 		return job_fail(r->job,
@@ -137,7 +137,7 @@ static int show(void *ctx, struct vt_fail *fail)
  */
 static enum exit_code get(struct restore *r, const char *into)
 {
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	struct fetching f = {.r = r, .into = into};
 	job_print(r->job, "fetching %s", r->backup->source);
 	if (r->from[0]) {
@@ -211,7 +211,7 @@ enum exit_code restore_enter_protecting(const struct restore *r)
 static enum exit_code fetch_into(struct restore *r, struct restore_files *files, const char *work,
 				 const char *ready)
 {
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	char part[DIR_PATH_MAX], at[DIR_PATH_MAX];
 	int rc = dir_make(work, 0700);
 	if (rc == 0)
@@ -248,7 +248,7 @@ enum exit_code restore_fetch(struct restore *r, const struct vt_unitconf *conf,
 			     enum vt_job_phase fetching, struct restore_files *files,
 			     const char *work, const char *ready)
 {
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	if (r->from[0] && (vt_path_within(work, r->from) || vt_path_within(r->from, work)))
 		return job_fail(r->job,
 				"%s cannot be restored from, because the copy is made in %s",

@@ -75,7 +75,7 @@ static enum exit_code check_versions(const struct job *job)
 static enum exit_code plan(struct job *job, struct vt_update *u)
 {
 	char text[VT_DURATION_TEXT];
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	const char *first =
 	    count_vms(job, job->self) < count_vms(job, job->other) ? job->self : job->other;
 	const char *second = update_peer_of(job, first);
@@ -109,7 +109,7 @@ static enum exit_code confirm(const struct job *job)
 /* The same command may have been typed on the other host while this one asked. */
 static enum exit_code begin(struct job *job, struct vt_update *u)
 {
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	long seen_due = job->crm->update.due;
 	enum exit_code code;
 	if (!gate_pass(job, &code))
@@ -162,7 +162,7 @@ static enum exit_code follow(struct job *job, struct vt_update last)
 
 static enum exit_code cancel(struct job *job)
 {
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	const struct vt_update *u = &job->crm->update;
 	if (job_finish_cluster_change(job, update_forget(job->self, &fail), &fail) != EX_DONE ||
 	    job_finish_cluster_change(job, update_forget(job->other, &fail), &fail) != EX_DONE)
@@ -188,7 +188,7 @@ static enum exit_code cancel(struct job *job)
 static enum exit_code update(struct job *job, const struct vt_call *call, long boot_s)
 {
 	char text[VT_UPDATE_TEXT];
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	if (job_survey(job, "", &fail) != 0)
 		return job_fail(job, "%s", fail.text);
 	if (!job_load_any_unit(&(struct vt_unitconf){.drbd = false}) || !job_other_node(job))

@@ -246,7 +246,7 @@ static int take_step(struct part *p)
 /* Polls the cluster. Returns false if the update's record cannot be read now. */
 static bool refresh_site(struct job *job)
 {
-	struct vt_fail ignored = {0};
+	struct vt_fail ignored = {};
 	if (job_survey(job, "", &ignored) != 0 || !job->crm->coordinator || !job->site->list.joined)
 		return false;
 	snprintf(job->self, sizeof job->self, "%s", job->site->list.host[0].name);

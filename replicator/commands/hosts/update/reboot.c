@@ -28,7 +28,7 @@ struct boot_files {
 static struct boot_files scan_boot_files(const char *pattern)
 {
 	struct boot_files all = {.largest_bytes = 0};
-	glob_t found = {0};
+	glob_t found = {};
 	struct stat st;
 	glob(pattern, 0, NULL, &found);
 	for (size_t i = 0; i < found.gl_pathc; i++) {

@@ -24,7 +24,7 @@ static const char apt_keeps_configuration[] = "-oDPkg::Options::=" KEEP_CONFIGUR
 
 int update_has_program(struct vt_fail *fail)
 {
-	struct vt_fail doubt = {0};
+	struct vt_fail doubt = {};
 	int fd = vt_trust_open(UPDATE_PROGRAM, &doubt, fail);
 	if (fd == -ENOENT && access(VT_APT_GET, X_OK) != 0)
 		return vt_fail(fail, fd,
@@ -209,12 +209,10 @@ int update_clean_up(const struct update_observer *observer, struct vt_fail *fail
 
 static const char *remarks_of; /* the host's name, for nftw() */
 
-static int print_new_config_version(const char *path, const struct stat *st, int kind,
-				    struct FTW *at)
+static int print_new_config_version(const char *path, const struct stat *, int kind, struct FTW *at)
 {
 	char name[VT_PATH_MAX];
 	const char *suffix = strrchr(path + at->base, '.');
-	(void)st;
 	if (kind != FTW_F || !suffix || !vt_word_in(".dpkg-dist .ucf-dist", suffix))
 		return 0;
 	vt_text_line(name, sizeof name, path);

@@ -111,7 +111,7 @@ static int fill_host(struct adopt *a, const char *host, struct vt_fail *fail)
 static void print_next(const struct adopt *a, bool recovered)
 {
 	const struct vt_unitconf *c = &a->job.conf;
-	struct vt_fail why = {0};
+	struct vt_fail why = {};
 	const char *other = vt_unitconf_peer(c, a->job.host);
 	printf("%s is adopted%s as unit %s; from now on the cluster starts it\n", c->domain,
 	       recovered ? " (by an earlier run that was interrupted afterwards)" : "", c->name);
@@ -262,7 +262,7 @@ int adopt_vm(struct adopt_options *options, struct vt_fail *fail)
 
 enum exit_code adopt_command(const struct vt_call *call)
 {
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	struct utsname names;
 	uname(&names);
 	const char *unit_dir = vt_value(call, "unit-dir", VT_UNIT_DIR);

@@ -145,7 +145,7 @@ static int copy_one_ahead(const struct adopt *a, const struct adopt_file *f, str
 
 int adopt_copy_ahead(const struct adopt *a, struct vt_fail *fail)
 {
-	struct vt_fail ignored = {0};
+	struct vt_fail ignored = {};
 	int rc = create_make_store(&a->job, fail);
 	for (unsigned i = 0; i < a->files.count && rc == 0; i++)
 		rc = copy_one_ahead(a, &a->files.file[i], fail);
@@ -173,7 +173,7 @@ static bool is_newer(const char *path, const char *than)
 
 static bool has_old_definition(struct adopt *a)
 {
-	struct vt_fail ignored = {0};
+	struct vt_fail ignored = {};
 	adopt_xml_sources(a->vm.conn, a->vm.xml, a->job.conf.domain, &a->sources, &ignored);
 	for (unsigned i = 0; i < a->sources.count; i++)
 		if (!vt_path_inside(a->sources.source[i].path, a->job.conf.directory))

@@ -360,7 +360,7 @@ static int finish(struct adopt *a, struct vt_fail *fail)
 /* Checks that nobody has started the VM, or opened or changed a file, since the first check. */
 static int check_unused(struct adopt *a, struct vt_fail *fail)
 {
-	struct tree tree = {0};
+	struct tree tree = {};
 	int rc = adopt_vm_check_off(&a->vm, fail);
 	if (rc == 0)
 		rc = tree_scan_linked(&tree, a->job.data, fail);
@@ -400,7 +400,7 @@ static int prepare(struct adopt *a, struct vt_fail *fail)
 
 int adopt_make(struct adopt *a, struct vt_fail *fail)
 {
-	struct vt_fail why = {0};
+	struct vt_fail why = {};
 	int rc = prepare(a, fail);
 	if (rc == 0)
 		rc = vt_unitconf_save(&a->job.conf, NULL, a->job.unit_dir, fail);

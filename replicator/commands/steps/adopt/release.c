@@ -54,7 +54,7 @@ static int check_cluster(const struct destroy_job *j, struct vt_fail *fail)
 {
 	const char *unit = j->conf.name;
 	char mirror[VT_UNIT_NAME_MAX + 16];
-	struct vt_fail why = {0};
+	struct vt_fail why = {};
 	struct pacemaker_state *crm = pacemaker_ask(PACEMAKER_JOB_TIMEOUT_MS, &why);
 	if (why.code == PACEMAKER_LATE && !j->force)
 		return vt_fail(fail, why.code, "%s; run this command again; nothing was changed",
@@ -114,7 +114,7 @@ static int check_newest(const struct destroy_job *j, struct vt_fail *fail)
 static char *choose(const struct destroy_job *j, struct records *records, const char *libvirts,
 		    struct vt_fail *fail)
 {
-	struct vt_fail why = {0};
+	struct vt_fail why = {};
 	const char *truth = records_truth(records, libvirts);
 	char *xml = records_choose(records, truth, RECORDS_START, &why);
 	if (xml)
@@ -164,7 +164,7 @@ static int before(struct destroy_job *j, struct vt_fail *fail)
 static void repair_images(const struct vt_unitconf *conf)
 {
 	char advice[VM_DIRTY_ADVICE];
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	struct adopted_vm vm = {.conn = NULL};
 	adopt_vm_open(&vm, VT_LIBVIRT_URI, conf->domain, &fail);
 	DEF_AUTO struct def_vm def = def_read(vm.xml);
@@ -185,7 +185,7 @@ static void repair_images(const struct vt_unitconf *conf)
 static void print_done(const struct destroy_job *j, const struct release *r)
 {
 	const struct vt_unitconf *c = &j->conf;
-	struct vt_fail why = {0};
+	struct vt_fail why = {};
 	if (r->dry_run) {
 		printf("%s: its files are moved back to %s, libvirt %s, and the unit file %s is "
 		       "removed\n"
@@ -224,7 +224,7 @@ enum exit_code release_command(const struct vt_call *call)
 {
 	struct release r = {.dry_run = false};
 	struct destroy_job j = {.before = before, .ctx = &r};
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	r.dry_run = vt_given(call, "dry-run");
 	j.force = vt_given(call, "force");
 	j.copy = vt_value(call, "copy", NULL);

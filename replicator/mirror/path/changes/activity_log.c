@@ -18,7 +18,7 @@
 struct activity_log *activity_log_open(const char *meta_dir, int dir, uint64_t place,
 				       uint64_t map_base)
 {
-	struct vt_fail why = {0};
+	struct vt_fail why = {};
 	struct activity_log *l = calloc(1, sizeof *l);
 	if (l)
 		l->regions = store_activity_new();
@@ -113,7 +113,7 @@ static void no_file(struct activity_log *l)
 void activity_log_give_up(struct activity_log *l, int res, const char *why)
 {
 	struct data_path *path = l->path;
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	vt_log(res < 0 ? VT_WARN : VT_NOTICE, path->unit,
 	       "no activity log is kept until the two hosts pair again: %s%s%s. If this host "
 	       "crashes before, the next resynchronisation compares everything",
@@ -162,16 +162,14 @@ static void end_round(struct activity_log *l, int res)
 		activity_log_write(l);
 }
 
-static void on_renamed(struct ring_op *io, int res, bool more)
+static void on_renamed(struct ring_op *io, int res, [[maybe_unused]] bool more)
 {
-	(void)more;
 	end_round(activity_log_of(io), res);
 }
 
-static void on_written(struct ring_op *io, int res, bool more)
+static void on_written(struct ring_op *io, int res, [[maybe_unused]] bool more)
 {
 	struct activity_log *l = activity_log_of(io);
-	(void)more;
 	if (l->error < 0)
 		res = l->error;
 	else if (res >= 0 && (size_t)res != l->len)

@@ -89,7 +89,7 @@ static void forget(struct data_path *path)
 static void give_up(struct data_path *path, int res)
 {
 	struct changes *c = path->changes;
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	vt_log(VT_WARN, path->unit,
 	       "the map of changes in %s cannot be written: %s. The next resynchronisation "
 	       "compares everything",
@@ -143,10 +143,9 @@ static bool goes_on(struct changes *c, int res)
 	return false;
 }
 
-static void on_renamed(struct ring_op *io, int res, bool more)
+static void on_renamed(struct ring_op *io, int res, [[maybe_unused]] bool more)
 {
 	struct changes *c = changes_of(io);
-	(void)more;
 	if (!goes_on(c, res))
 		return;
 	c->is_new = false;
@@ -174,10 +173,9 @@ static void on_flushed(struct ring_op *io, int res, bool more)
 		on_renamed(io, res, more);
 }
 
-static void on_written(struct ring_op *io, int res, bool more)
+static void on_written(struct ring_op *io, int res, [[maybe_unused]] bool more)
 {
 	struct changes *c = changes_of(io);
-	(void)more;
 	if (goes_on(c, res < 0 || (size_t)res == c->len ? res : -EIO))
 		next_piece(c);
 }
@@ -335,7 +333,7 @@ static int store_at_last(struct changes *c, struct store_map *map, struct vt_fai
 void changes_close(struct data_path *path, bool whole)
 {
 	struct changes *c = path->changes;
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	int rc = 0;
 	if (!c)
 		return;

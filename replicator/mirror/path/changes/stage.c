@@ -47,7 +47,7 @@ void stages_free(struct stages *s)
 {
 	store_map_free(s->received[0]);
 	store_map_free(s->received[1]);
-	*s = (struct stages){0};
+	*s = (struct stages){};
 }
 
 /* ---- the target ---- */

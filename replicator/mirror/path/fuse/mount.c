@@ -57,9 +57,8 @@ static bool may_map(void)
 }
 #endif
 
-static void op_init(void *userdata, struct fuse_conn_info *conn)
+static void op_init(void *, struct fuse_conn_info *conn)
 {
-	(void)userdata;
 	conn->max_write = MAX_WRITE;
 	conn->max_background = MAX_BACKGROUND;
 	conn->congestion_threshold = MAX_BACKGROUND;

@@ -106,9 +106,9 @@ void front_create_file(fuse_req_t req, fuse_ino_t parent, const char *name, mode
 	create(req, parent, name, (mode & 07777) | S_IFREG, NULL, REPLY_CREATE);
 }
 
-static void ll_mknod(fuse_req_t req, fuse_ino_t parent, const char *name, mode_t mode, dev_t rdev)
+static void ll_mknod(fuse_req_t req, fuse_ino_t parent, const char *name, mode_t mode,
+		     [[maybe_unused]] dev_t rdev)
 {
-	(void)rdev;
 	if (S_ISREG(mode) || S_ISFIFO(mode) || S_ISSOCK(mode))
 		create(req, parent, name, mode, NULL, REPLY_ENTRY);
 	else

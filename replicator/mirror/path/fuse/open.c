@@ -304,10 +304,9 @@ static void create(const struct front_call *call)
 }
 
 static void ll_create(fuse_req_t req, fuse_ino_t parent, const char *name, mode_t mode,
-		      struct fuse_file_info *fi)
+		      struct fuse_file_info *)
 {
 	const struct front_call call = {create, req, parent, .bytes = name, .mode = (int)mode};
-	(void)fi;
 	if (lacks_role(front_path_of(req)) && front_comes_from(req, "swtpm"))
 		wait_for_role(&call);
 	else

@@ -18,7 +18,7 @@
 static void ll_lookup(fuse_req_t req, fuse_ino_t parent, const char *name)
 {
 	struct data_path *path = front_path_of(req);
-	struct fuse_entry_param e = {0};
+	struct fuse_entry_param e = {};
 	struct store_inode *inode;
 	int rc = store_lookup(path->store, front_inode_of(req, parent), name, &inode, &e.attr);
 	if (rc < 0) {
@@ -57,10 +57,9 @@ static void ll_forget_multi(fuse_req_t req, size_t count, struct fuse_forget_dat
 	fuse_reply_none(req);
 }
 
-static void ll_getattr(fuse_req_t req, fuse_ino_t ino, struct fuse_file_info *fi)
+static void ll_getattr(fuse_req_t req, fuse_ino_t ino, struct fuse_file_info *)
 {
 	struct stat st;
-	(void)fi;
 	int rc = front_stat(front_path_of(req)->front, front_inode_of(req, ino), &st);
 	if (rc < 0)
 		fuse_reply_err(req, -rc);
@@ -180,13 +179,12 @@ static struct dirent *next_entry(struct dir_handle *d, off_t off)
 	return d->entry;
 }
 
-static void ll_readdir(fuse_req_t req, fuse_ino_t ino, size_t size, off_t off,
+static void ll_readdir(fuse_req_t req, [[maybe_unused]] fuse_ino_t ino, size_t size, off_t off,
 		       struct fuse_file_info *fi)
 {
 	struct dir_handle *d = (struct dir_handle *)(uintptr_t)fi->fh;
 	size_t used = 0, room = size < sizeof d->reply ? size : sizeof d->reply;
 	struct dirent *e;
-	(void)ino;
 	errno = 0;
 	while ((e = next_entry(d, off))) {
 		struct stat st = {.st_ino = e->d_ino, .st_mode = (mode_t)e->d_type << 12};
@@ -205,19 +203,18 @@ static void ll_readdir(fuse_req_t req, fuse_ino_t ino, size_t size, off_t off,
 		fuse_reply_buf(req, d->reply, used);
 }
 
-static void ll_releasedir(fuse_req_t req, fuse_ino_t ino, struct fuse_file_info *fi)
+static void ll_releasedir(fuse_req_t req, [[maybe_unused]] fuse_ino_t ino,
+			  struct fuse_file_info *fi)
 {
 	struct dir_handle *d = (struct dir_handle *)(uintptr_t)fi->fh;
-	(void)ino;
 	closedir(d->dir);
 	free(d);
 	fuse_reply_err(req, 0);
 }
 
-static void ll_statfs(fuse_req_t req, fuse_ino_t ino)
+static void ll_statfs(fuse_req_t req, [[maybe_unused]] fuse_ino_t ino)
 {
 	struct statvfs st;
-	(void)ino;
 	if (fstatvfs(store_fd(store_root(front_path_of(req)->store)), &st) < 0)
 		fuse_reply_err(req, errno);
 	else
@@ -278,11 +275,9 @@ static void ll_listxattr(fuse_req_t req, fuse_ino_t ino, size_t size)
 	reply_xattr(req, room && n > 0 ? kept : n, size, list);
 }
 
-static void ll_lseek(fuse_req_t req, fuse_ino_t ino, off_t off, int whence,
-		     struct fuse_file_info *fi)
+static void ll_lseek(fuse_req_t req, fuse_ino_t ino, off_t off, int whence, struct fuse_file_info *)
 {
 	int fd = store_data_fd(front_inode_of(req, ino));
-	(void)fi;
 	if (fd < 0) {
 		fuse_reply_err(req, -fd);
 		return;

@@ -62,7 +62,7 @@ static void answer_create(struct path_op *op, struct store_inode *inode, const s
 	struct {
 		struct fuse_entry_out entry;
 		struct fuse_open_out open;
-	} out = {0};
+	} out = {};
 	static_assert(sizeof out == sizeof(struct fuse_entry_out) + sizeof(struct fuse_open_out),
 		      "the kernel expects the two without a gap");
 	out.entry.nodeid = (uint64_t)(uintptr_t)inode;

@@ -255,7 +255,7 @@ static void copy_read(struct path_op *op, int res)
 		repair_unread(path, op->inode, op->offset, op->length, res);
 	if (res >= 0 && !stale(op)) {
 		op->inode->timed = true;
-		struct run unsent = {0};
+		struct run unsent = {};
 		uint64_t end = op->length;
 		for (uint64_t at = 0, i = 0; at < end; at += PATH_GRAIN, i++) {
 			size_t len = end - at < PATH_GRAIN ? end - at : PATH_GRAIN;

@@ -43,7 +43,7 @@ static void compare(struct path_op *op, int have)
 	memset(op->buf->mem + have, 0, -(size_t)have % PATH_GRAIN); /* the rest of its last grain */
 	for (uint64_t i = 0; i < op->length / PATH_GRAIN; i++) {
 		const uint8_t *theirs = op->buf->mem + HASHES_AT + i * PATH_HASH_SIZE;
-		uint8_t mine[PATH_HASH_SIZE] = {0}; /* as for zeroes */
+		uint8_t mine[PATH_HASH_SIZE] = {}; /* as for zeroes */
 		if (i * PATH_GRAIN < (uint64_t)have)
 			batch_grain_hash(op->buf->mem + i * PATH_GRAIN, mine);
 		if (memcmp(mine, theirs, PATH_HASH_SIZE) != 0)

@@ -89,11 +89,10 @@ static void go_on(struct older_copy *k)
 		free_older_copy(k);
 }
 
-static void kept(struct ring_thread *thread, int res, bool ran)
+static void kept(struct ring_thread *thread, [[maybe_unused]] int res, bool ran)
 {
 	struct older_copy *k = (struct older_copy *)thread;
 	struct batch *b = &k->batch[1 - k->filling];
-	(void)res;
 	if (!ran)
 		work(k);
 	uint32_t count = b->count;
@@ -110,12 +109,11 @@ static void kept(struct ring_thread *thread, int res, bool ran)
 	go_on(k);
 }
 
-static void asked(struct ring_op *io, int res, bool more)
+static void asked(struct ring_op *io, int res, [[maybe_unused]] bool more)
 {
 	struct older_copy *k =
 	    (struct older_copy *)((char *)io - offsetof(struct older_copy, ahead));
 	(void)res; /* the thread reads what is missing */
-	(void)more;
 	k->asking--;
 	go_on(k);
 }

@@ -20,7 +20,7 @@ void speed_begin(struct data_path *path, struct speed *speed)
 
 void speed_add(struct data_path *path, struct speed *speed, uint64_t bytes)
 {
-	struct path_progress p = {0};
+	struct path_progress p = {};
 	char eta[40] = "";
 	uint64_t now = vt_boottime_ns();
 	path->resync->done_bytes += bytes;

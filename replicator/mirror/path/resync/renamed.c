@@ -85,7 +85,7 @@ static bool mark_dirty(struct data_path *path, const struct place *p)
 
 static void repeat(struct data_path *path, const struct rename_note *note)
 {
-	struct place from = {0}, to = {0};
+	struct place from = {}, to = {};
 	struct store_inode *made;
 	const struct metaop_op op = {.kind = METAOP_RENAME,
 				     .name = from.name,

@@ -29,7 +29,7 @@ void tree_read_free(struct tree_read *tree)
 		tree->first = frame->next;
 		free(frame);
 	}
-	*tree = (struct tree_read){0};
+	*tree = (struct tree_read){};
 }
 
 static void plain_acked(struct path_op *op)

@@ -414,12 +414,10 @@ static int tree_entries(struct path_op *op, uint64_t until_ns)
 /* ---- the end: what the tree does not have is removed ---- */
 
 /* The names are only collected here, because removing them would disturb the walker. */
-static int collect(void *ctx, struct store_inode *parent, const char *name,
-		   struct store_inode *inode, const struct stat *st)
+static int collect(void *ctx, struct store_inode *parent, const char *name, struct store_inode *,
+		   const struct stat *)
 {
 	struct tree *t = ctx;
-	(void)inode;
-	(void)st;
 	if (is_named(t, parent->ino, name))
 		return 0;
 	size_t len = strlen(name) + 1;

@@ -159,7 +159,7 @@ void stream_forget_window(struct data_path *path)
 			path_transition(op, WRITE_STREAM_ENDED);
 	path->next_seq = 1;
 	path->oldest_seq = 1;
-	path->stream->early = (struct early_flush){0};
+	path->stream->early = (struct early_flush){};
 	path_set_ahead(path, VT_SYNC);
 }
 

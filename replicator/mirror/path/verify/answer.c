@@ -329,7 +329,7 @@ static int parse(struct path_op *op, struct asked *a, const struct frame_header 
 	switch (h->flags) {
 	case COMPARE_BYTES:
 		max_grains = 1;
-		/* fall through */
+		[[fallthrough]];
 	case COMPARE_GRAINS:
 		if (m.rest_len % PATH_HASH_SIZE || grains == 0 || grains > max_grains ||
 		    h->offset % PATH_GRAIN)

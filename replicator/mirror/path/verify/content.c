@@ -67,12 +67,10 @@ static void advance(struct verify_data *d, uint64_t to)
 	verify_go_on(&d->job, d->offset < d->end ? compare_hole : verify_data_take);
 }
 
-static void hole_answered(struct verify_job *job, const struct compare_msg *m,
-			  struct pool_buf *payload)
+static void hole_answered(struct verify_job *job, const struct compare_msg *m, struct pool_buf *)
 {
 	struct verify_data *d = (struct verify_data *)job;
 	uint64_t data = m->error ? d->offset : m->value & ~(uint64_t)(PATH_GRAIN - 1);
-	(void)payload;
 	if (data >= d->end) {
 		advance(d, d->end);
 		return;
@@ -96,10 +94,9 @@ static bool compare_hole(struct verify_job *job)
 /* ---- the first pass ---- */
 
 static void on_batch_answered(struct verify_job *job, const struct compare_msg *m,
-			      struct pool_buf *payload)
+			      struct pool_buf *)
 {
 	struct verify_data *d = (struct verify_data *)job;
-	(void)payload;
 	verify_rest(job->v, d->began_ns);
 	d->need = m->error ? all_grains(d) : m->value & all_grains(d);
 	verify_go_on(job, recheck_grain);
@@ -231,10 +228,8 @@ static void give_file_up(struct verify_data *d)
 }
 
 /* If the target has no room for the replaced bytes, the copy on this host has to do. */
-static void kept_there(struct verify_job *job, const struct compare_msg *m,
-		       struct pool_buf *payload)
+static void kept_there(struct verify_job *job, const struct compare_msg *m, struct pool_buf *)
 {
-	(void)payload;
 	job->v->kept_there += m->error == 0;
 	verify_go_on(job, copy);
 }
@@ -338,12 +333,10 @@ static void differs(struct verify_data *d, const struct compare_msg *m)
 		verify_record_flaw(&d->job, copy);
 }
 
-static void again_answered(struct verify_job *job, const struct compare_msg *m,
-			   struct pool_buf *payload)
+static void again_answered(struct verify_job *job, const struct compare_msg *m, struct pool_buf *)
 {
 	struct verify_data *d = (struct verify_data *)job;
 	bool equal = m->error == 0 && m->value == 0;
-	(void)payload;
 	/* If a known difference is being repaired, compare again after that. */
 	if (path_repairing(job->v->path)) {
 		verify_go_on(job, recheck_grain);

@@ -180,11 +180,9 @@ static int add_entry(struct verify_names *n, const char *name)
 	return path_is_shortage(rc) ? rc : 0;
 }
 
-static void names_answered(struct verify_job *job, const struct compare_msg *m,
-			   struct pool_buf *payload)
+static void names_answered(struct verify_job *job, const struct compare_msg *m, struct pool_buf *)
 {
 	struct verify_names *n = (struct verify_names *)job;
-	(void)payload;
 	verify_rest(job->v, job->asked_ns);
 	if (m->error == 0 && m->rest_len == n->count)
 		memcpy(n->differs, m->rest, n->count);
@@ -279,15 +277,13 @@ static bool end_unread(struct verify_job *job)
 	return false;
 }
 
-static void again_answered(struct verify_job *job, const struct compare_msg *m,
-			   struct pool_buf *payload)
+static void again_answered(struct verify_job *job, const struct compare_msg *m, struct pool_buf *)
 {
 	struct verify_names *n = (struct verify_names *)job;
 	struct verify *v = job->v;
 	uint8_t differs = m->error == 0 && m->rest_len == 1 ? m->rest[0] : COMPARE_MISSING;
 	bool unreadable = m->error && !is_gone(m->error);
 	const char *name = n->entry[n->i].name;
-	(void)payload;
 	/* The stream would have ended without the unit's directory there. */
 	if (differs & (COMPARE_MISSING | COMPARE_OTHER) && strcmp(name, ".") == 0) {
 		verify_for_resync(job, &(struct verify_aside){.then = end_unread});
@@ -408,11 +404,9 @@ static bool is_absent(struct store_inode *dir, const char *name)
 	return fstatat(store_fd(dir), name, &st, AT_SYMLINK_NOFOLLOW) < 0 && errno == ENOENT;
 }
 
-static void extra_answered(struct verify_job *job, const struct compare_msg *m,
-			   struct pool_buf *payload)
+static void extra_answered(struct verify_job *job, const struct compare_msg *m, struct pool_buf *)
 {
 	struct verify_names *n = (struct verify_names *)job;
-	(void)payload;
 	/* A name that the target cannot read counts as present there. */
 	if (m->error ? is_gone(m->error) : m->rest_len != 1 || !m->rest[0]) {
 		verify_go_on(job, check_list);

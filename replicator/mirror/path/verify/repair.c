@@ -48,12 +48,10 @@ void verify_record_flaw(struct verify_job *job, verify_next then)
 
 /* ---- left to a resync ---- */
 
-static void aside_answered(struct verify_job *job, const struct compare_msg *m,
-			   struct pool_buf *payload)
+static void aside_answered(struct verify_job *job, const struct compare_msg *m, struct pool_buf *)
 {
 	struct verify_finding *f = job->aside.finding;
 	bool gone = m->error == -ENOENT || m->error == -ESTALE;
-	(void)payload;
 	job->v->set_aside |= m->error == 0;
 	job->v->unkept |= m->error && !gone;
 	if (f && m->error == 0)

@@ -38,11 +38,10 @@ static void close_all(struct keeping *k)
 
 static void next(struct keeping *k);
 
-static void io_done(struct ring_op *io, int res, bool more)
+static void io_done(struct ring_op *io, int res, [[maybe_unused]] bool more)
 {
 	struct keeping *k = (struct keeping *)io;
 	struct path_op *op = k->op;
-	(void)more;
 	if (res >= 0 && k->step < WRITES && res != (int)k->len[k->step])
 		res = -ENOSPC; /* a short write; the next one would report the cause */
 	if (res >= 0 && ++k->step < WRITES + FDS) {

@@ -7,7 +7,7 @@
 #include "base/text/shell.h"
 #include "backup/drill/rules.h"
 
-static void each_layer_has_its_use(void **state)
+static void each_layer_has_its_use(void **)
 {
 	static const char disk[] = "<disk/>", cd[] = "<disk device='cdrom'/>";
 	static const struct {
@@ -33,7 +33,6 @@ static void each_layer_has_its_use(void **state)
 	     DRILL_UNFIT,
 	     {.path = "/u/a", .format = "raw"}},
 	};
-	(void)state;
 	for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
 		DEF_AUTO struct def_vm def =
 		    def_read(VT_WORD("<domain><devices>%s</devices></domain>", cases[i].disk));
@@ -54,9 +53,8 @@ static int result(bool has_channel, bool answers, bool runs, long waited_s)
 	return (int)o.result;
 }
 
-static void only_an_answer_passes(void **state)
+static void only_an_answer_passes(void **)
 {
-	(void)state;
 	assert_int_equal(result(true, true, true, 5), VT_DRILL_BOOTED);
 	assert_int_equal(result(true, false, true, 59), -1);
 	assert_int_equal(result(true, false, true, 60), VT_DRILL_FAILED);
@@ -66,9 +64,8 @@ static void only_an_answer_passes(void **state)
 	assert_int_equal(result(false, false, false, 5), VT_DRILL_FAILED);
 }
 
-static void the_host_keeps_a_reserve(void **state)
+static void the_host_keeps_a_reserve(void **)
 {
-	(void)state;
 	assert_true(drill_has_space(&(struct vt_space){.free_bytes = 401, .spare_bytes = 100}));
 	assert_false(drill_has_space(&(struct vt_space){.free_bytes = 399, .spare_bytes = 100}));
 	assert_int_equal(drill_needs_kib(1 << 20), 1536 << 10);

@@ -16,7 +16,7 @@
 #define THRICE(text) text text text
 #define TEN_TIMES(text) THRICE(THRICE(text)) text
 
-static void failures_name_a_remedy(void **state)
+static void failures_name_a_remedy(void **)
 {
 	static const struct {
 		const char *conf, *said;
@@ -63,7 +63,6 @@ static void failures_name_a_remedy(void **state)
 	};
 	static struct backup_conf conf;
 	struct vt_fail why;
-	(void)state;
 	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
 		assert_int_equal(backup_conf_parse(&conf, cases[i].conf, "f", &why), 0);
 		if (output_explain_failure(&conf, "host2", "it", cases[i].said, &why) !=
@@ -73,14 +72,13 @@ static void failures_name_a_remedy(void **state)
 	}
 }
 
-static void damage_has_names(void **state)
+static void damage_has_names(void **)
 {
 	struct backup_point p[] = {{.id = "vmtwin-a"},
 				   {.id = "vmtwin-b"},
 				   {.id = "vmtwin-c"},
 				   {.id = ID("0")}};
 	struct backup_points points = {.point = p, .count = 4};
-	(void)state;
 	assert_false(output_mark_damaged_archives(
 	    "Analyzing archive private (1/2)\nprivate: f: New missing file "
 	    "chunk\n"
@@ -97,10 +95,9 @@ static void damage_has_names(void **state)
 	assert_true(p[3].damaged && !p[1].damaged);
 }
 
-static void damage_of_other_machines_is_counted(void **state)
+static void damage_of_other_machines_is_counted(void **)
 {
 	struct backup_foreign_archives strangers;
-	(void)state;
 	output_parse_damaged_foreign("Analyzing archive laptop (1/3)\n"
 				     "laptop: a: New missing file chunk detected\n"
 				     "laptop: b: New missing file chunk detected\n"
@@ -112,10 +109,9 @@ static void damage_of_other_machines_is_counted(void **state)
 	assert_string_equal(strangers.first, "laptop");
 }
 
-static void bad_entries_have_a_place(void **state)
+static void bad_entries_have_a_place(void **)
 {
 	static struct object_ids ids;
-	(void)state;
 	output_parse_bad_entries(
 	    "Data integrity error: Segment entry checksum mismatch [segment 5, offset "
 	    "8]\nInvalid segment magic [segment 5, offset 80]\n[segment ../x, offset "
@@ -125,10 +121,9 @@ static void bad_entries_have_a_place(void **state)
 	assert_true(object_ids_contain(&ids, "5@8") && object_ids_contain(&ids, "5@80"));
 }
 
-static void only_bad_packs_are_taken_out(void **state)
+static void only_bad_packs_are_taken_out(void **)
 {
 	static struct object_ids ids;
-	(void)state;
 	output_parse_ids("Pack ID does not match, want " ID("a") ", got " ID("b") "\n",
 			 OUTPUT_BAD_PACK, &ids);
 	output_parse_ids("pack " ID("a") " contains 2 errors\npack ../../x contains 1 errors\n",
@@ -138,10 +133,9 @@ static void only_bad_packs_are_taken_out(void **state)
 	assert_string_equal(ids.id[0], ID("a"));
 }
 
-static void an_unreadable_file_is_recognised(void **state)
+static void an_unreadable_file_is_recognised(void **)
 {
 	static struct object_ids ids;
-	(void)state;
 	assert_true(output_reports_unreadable(TRACE "OSError: [Errno 5] Input/output error\n"));
 	assert_true(output_reports_unreadable(THRICE(BAD_PACK)));
 	assert_false(output_reports_unreadable(BAD_PACK "Pack ID does not match"));
@@ -156,9 +150,8 @@ static void an_unreadable_file_is_recognised(void **state)
 }
 
 /* restic 0.14 lists the other snapshots when it has given one up after ten retries. */
-static void only_retries_of_one_file_are_endless(void **state)
+static void only_retries_of_one_file_are_endless(void **)
 {
-	(void)state;
 	assert_false(output_reports_endless_retries(TEN_TIMES(BAD_PACK)));
 	assert_false(output_reports_endless_retries(
 	    TEN_TIMES(BAD_PACK) RETRY("data/b123456789", "input/output error")));

@@ -26,9 +26,8 @@ static void parse(const char *text)
 	assert_int_equal(backup_conf_parse(&conf, text, "f", &why), 0);
 }
 
-static void one_line_is_enough(void **state)
+static void one_line_is_enough(void **)
 {
-	(void)state;
 	parse("borg = /nas/my vms\n");
 	assert_string_equal(conf.target, "/nas/my vms");
 	assert_true(conf.engine == BACKUP_BORG && conf.keep[BACKUP_DAYS] == 7 && conf.hour == 1 &&
@@ -46,7 +45,7 @@ static void one_line_is_enough(void **state)
 	assert_memory_equal(conf.keep, (uint32_t[BACKUP_PERIODS]){0}, sizeof conf.keep);
 }
 
-static void typed_forms_mean_the_same(void **state)
+static void typed_forms_mean_the_same(void **)
 {
 	static const char *const cases[][2] = {
 	    {"Freeze = Yes", "freeze = yes"},
@@ -62,7 +61,6 @@ static void typed_forms_mean_the_same(void **state)
 	};
 	static struct backup_conf typed;
 	char text[128];
-	(void)state;
 	for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
 		snprintf(text, sizeof text, "BORG = /R\n%s", cases[i][0]);
 		assert_int_equal(backup_conf_parse(&typed, text, "f", &why), 0);
@@ -72,7 +70,7 @@ static void typed_forms_mean_the_same(void **state)
 	}
 }
 
-static void mistakes_are_named(void **state)
+static void mistakes_are_named(void **)
 {
 	static const char *const cases[][2] = {
 	    {"# nothing", "f names no repository"},
@@ -97,7 +95,6 @@ static void mistakes_are_named(void **state)
 	    {"environment = KEY", "NAME=VALUE"},
 	    {"password_file = word", "full path"},
 	};
-	(void)state;
 	for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
 		why = (struct vt_fail){.code = 0};
 		if (backup_conf_parse(&conf, cases[i][0], "f", &why) != -EINVAL ||
@@ -106,10 +103,9 @@ static void mistakes_are_named(void **state)
 	}
 }
 
-static void secrets_are_not_shown(void **state)
+static void secrets_are_not_shown(void **)
 {
 	char said[] = "GET https://me:p@ss@nas/x with longsecret: yes";
-	(void)state;
 	parse("restic = rest:https://me:p@ss@nas:8000/\nenvironment = A=longsecret\nenvironment = "
 	      "B=yes\n");
 	assert_string_equal(conf.shown, "rest:https://me:****@nas:8000/");
@@ -118,12 +114,11 @@ static void secrets_are_not_shown(void **state)
 }
 
 /* Each hour of a year the timer looks, in a place whose clocks change at that hour. */
-static void one_backup_a_night(void **state)
+static void one_backup_a_night(void **)
 {
 	const time_t new_year = 1767225600 + 12 * HOUR;
 	time_t last = new_year;
 	unsigned backups = 0;
-	(void)state;
 	setenv("TZ", "CET-1CEST,M3.5.0,M10.5.0/3", 1);
 	tzset();
 	parse("borg = /r\nhour = 2\n");
@@ -155,10 +150,9 @@ static const char archives[] =
     "{\"name\": \"" OWN "vm1-20260231T010000Z\"},"
     "{\"name\": \"vmtwin-0000000b-vm1-20260103T010000Z\"}, {\"name\": \"private\"}, 7]}";
 
-static void only_marked_points_are_good(void **state)
+static void only_marked_points_are_good(void **)
 {
 	struct backup_points p = decode(BACKUP_BORG, archives, "0000000a");
-	(void)state;
 	assert_int_equal(p.count, 5);
 	assert_true(p.point[0].good && p.point[0].moment == 1767229200 &&
 		    p.point[1].data_bytes == 42);
@@ -175,7 +169,7 @@ static void only_marked_points_are_good(void **state)
 	assert_int_equal(backup_points_decode(&p, BACKUP_RESTIC, "[{", ""), -EBADMSG);
 }
 
-static void keys_go_only_where_borg_encrypts(void **state)
+static void keys_go_only_where_borg_encrypts(void **)
 {
 	static const struct {
 		const char *mode;
@@ -185,7 +179,6 @@ static void keys_go_only_where_borg_encrypts(void **state)
 		     {"authenticated", false},
 		     {"none", false},
 		     {"", false}};
-	(void)state;
 	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
 		char json[128];
 		snprintf(json, sizeof json,
@@ -196,10 +189,9 @@ static void keys_go_only_where_borg_encrypts(void **state)
 	}
 }
 
-static void another_pairs_point_is_not_guessed(void **state)
+static void another_pairs_point_is_not_guessed(void **)
 {
 	struct backup_points p = decode(BACKUP_BORG, archives, "0000000a");
-	(void)state;
 	assert_ptr_equal(backup_pick(&p, &vm1, NULL, NOW, &why), &p.point[1]);
 	assert_ptr_equal(backup_pick(&p, &vm1, "20260103T010000Z", NOW, &why), &p.point[2]);
 	assert_ptr_equal(backup_pick(&p, &vm1, OWN "vm1-20260101T010000Z", NOW, &why), &p.point[0]);
@@ -218,24 +210,22 @@ static void another_pairs_point_is_not_guessed(void **state)
 #define OF_VM "format=2 uuid=" UUID
 #define OF_OTHER_VM "format=2 uuid=" OTHER_UUID
 
-static void a_wrong_clock_makes_no_newest_point(void **state)
+static void a_wrong_clock_makes_no_newest_point(void **)
 {
 	struct backup_points p = ARCHIVES(ARCHIVE("vm1-20260101", "") ARCHIVE("vm1-20360101", ""));
-	(void)state;
 	assert_ptr_equal(backup_pick(&p, &vm1, NULL, NOW, &why), &p.point[0]);
 	assert_ptr_equal(backup_pick(&p, &vm1, "20360101T010000Z", NOW, &why), &p.point[1]);
 	assert_ptr_equal(backup_pick(&p, &vm1, NULL, 0, &why), &p.point[1]); /* a host in 1970 */
 	free(p.point);
 }
 
-static void a_renamed_vm_keeps_its_points(void **state)
+static void a_renamed_vm_keeps_its_points(void **)
 {
 	const struct backup_vm erp = {"erp", UUID};
 	struct backup_points p =
 	    ARCHIVES(ARCHIVE("vm1-20260101", "bytes=1")
 			 ARCHIVE("vm1-20260102", "bytes=2 format=2 uuid=" UUID)
 			     ARCHIVE("db-20260103", "") ARCHIVE("web-20260104", "format=3"));
-	(void)state;
 	assert_ptr_equal(backup_pick(&p, &erp, NULL, NOW, &why), &p.point[1]);
 	assert_true(backup_had_name(&p, &erp, "vm1") && backup_had_name(&p, &erp, "erp"));
 	assert_false(backup_had_name(&p, &erp, "db"));
@@ -248,12 +238,11 @@ static void a_renamed_vm_keeps_its_points(void **state)
 	free(p.point);
 }
 
-static void a_namesake_has_no_claim_to_points(void **state)
+static void a_namesake_has_no_claim_to_points(void **)
 {
 	const struct backup_vm vm = {"vm1", UUID};
 	struct backup_points p =
 	    ARCHIVES(ARCHIVE("vm1-20260101", OF_VM) ARCHIVE("vm1-20260102", OF_OTHER_VM));
-	(void)state;
 	assert_ptr_equal(backup_pick(&p, &vm, NULL, NOW, &why), &p.point[0]);
 	assert_ptr_equal(backup_pick(&p, &vm, "20260102T010000Z", NOW, &why), &p.point[1]);
 	assert_ptr_equal(backup_pick(&p, &vm1, NULL, NOW, &why), &p.point[1]); /* both are gone */
@@ -264,11 +253,10 @@ static void a_namesake_has_no_claim_to_points(void **state)
 	free(p.point);
 }
 
-static void a_list_of_names_keeps_the_notes(void **state)
+static void a_list_of_names_keeps_the_notes(void **)
 {
 	struct backup_points earlier = ARCHIVES(ARCHIVE("vm1-20260101", "bytes=7 " OF_VM));
 	struct backup_points p = ARCHIVES(ARCHIVE("vm1-20260101", "") ARCHIVE("vm1-20260102", ""));
-	(void)state;
 	backup_points_inherit(&p, &earlier);
 	assert_string_equal(p.point[0].uuid, UUID);
 	assert_int_equal(p.point[0].data_bytes, 7);
@@ -277,13 +265,12 @@ static void a_list_of_names_keeps_the_notes(void **state)
 	free(p.point);
 }
 
-static void a_damaged_point_is_better_than_none(void **state)
+static void a_damaged_point_is_better_than_none(void **)
 {
 	struct backup_points p =
 	    ARCHIVES(ARCHIVE("vm1-20260101", OF_VM) ARCHIVE("vm1-20260102", "")
 			 ARCHIVE("erp-20260103", OF_VM) ARCHIVE("vm1-20260104", OF_OTHER_VM)
 			     ARCHIVE("vm1-20260105", ""));
-	(void)state;
 	assert_false(backup_has_no_good_successor(&p, &p.point[0]));
 	p.point[2].damaged = true;
 	assert_true(backup_has_no_good_successor(&p, &p.point[0]));
@@ -293,14 +280,13 @@ static void a_damaged_point_is_better_than_none(void **state)
 	free(p.point);
 }
 
-static void the_last_good_point_is_whole_and_this_vms(void **state)
+static void the_last_good_point_is_whole_and_this_vms(void **)
 {
 	const struct backup_vm vm = {"vm1", UUID};
 	struct backup_points p =
 	    ARCHIVES(ARCHIVE("vm1-20260101", OF_VM) ARCHIVE("vm1-20260102", OF_OTHER_VM)
 			 ARCHIVE("vm1-20260103", OF_VM) ARCHIVE("vm1-20260104", OF_VM));
 	time_t recorded = p.point[2].moment;
-	(void)state;
 	assert_int_equal(backup_last_whole(&p, &vm, recorded)->moment, recorded);
 	p.point[2].damaged = true;
 	assert_ptr_equal(backup_last_whole(&p, &vm, recorded), &p.point[0]);
@@ -320,14 +306,13 @@ static void expires(struct backup_points *p, const char *settings, const char *e
 	assert_string_equal(found, expected);
 }
 
-static void only_points_of_this_vm_expire(void **state)
+static void only_points_of_this_vm_expire(void **)
 {
 	struct backup_points p =
 	    ARCHIVES(ARCHIVE("vm1-20260101", "") ARCHIVE("vm1-20260102", OF_OTHER_VM)
 			 ARCHIVE("old-20260103", OF_VM) ARCHIVE("vm1-20260104", OF_VM)
 			     ARCHIVE("vm1-20260105", OF_VM) ARCHIVE("vm1-20260106", OF_OTHER_VM)
 				 ARCHIVE("vm1-20360101", OF_VM));
-	(void)state;
 	expires(&p, "restic = /r\nkeep = 1d", "..xx...");
 	p.point[0].holds_no_vm = true;
 	p.point[3].own = false;
@@ -340,14 +325,13 @@ static void only_points_of_this_vm_expire(void **state)
 }
 
 /* NOW is Thursday, 28 May. */
-static void periods_count_as_in_the_engines(void **state)
+static void periods_count_as_in_the_engines(void **)
 {
 	struct backup_points p =
 	    ARCHIVES(ARCHIVE("vm1-20251210", OF_VM) ARCHIVE("vm1-20251220", OF_VM)
 			 ARCHIVE("vm1-20260410", OF_VM) ARCHIVE("vm1-20260420", OF_VM)
 			     ARCHIVE("vm1-20260520", OF_VM) ARCHIVE("vm1-20260522", OF_VM)
 				 ARCHIVE("vm1-20260527", OF_VM) ARCHIVE("vm1-20260528", OF_VM));
-	(void)state;
 	expires(&p, "restic = /r\nkeep = 1d", "xxxxxx..");
 	expires(&p, "borg = /r\nkeep = 1d", "xxxxx...");
 	expires(&p, "restic = /r\nkeep = 3w", "xxx.x...");
@@ -357,9 +341,8 @@ static void periods_count_as_in_the_engines(void **state)
 	free(p.point);
 }
 
-static void a_rescue_leaves_keys_and_kept_files_alone(void **state)
+static void a_rescue_leaves_keys_and_kept_files_alone(void **)
 {
-	(void)state;
 	assert_int_equal(rescue_kind_of(BACKUP_BORG, "data/0/17"), RESCUE_BY_COPY);
 	assert_int_equal(rescue_kind_of(BACKUP_BORG, "nonce"), RESCUE_IMPOSSIBLE);
 	assert_int_equal(rescue_kind_of(BACKUP_BORG, "snapshots/a"), RESCUE_NEEDLESS);
@@ -370,12 +353,11 @@ static void a_rescue_leaves_keys_and_kept_files_alone(void **state)
 }
 
 /* A TiB of VMs, and as much again in older points. */
-static void all_is_read_in_about_a_month(void **state)
+static void all_is_read_in_about_a_month(void **)
 {
 	struct backup_points p = ARCHIVES(ARCHIVE("vm1-20260101", "bytes=1099511627776")
 					      ARCHIVE("vm1-20260102", "bytes=1099511627776"));
 	unsigned days = 0;
-	(void)state;
 	assert_false(backup_is_small(&p));
 	for (long mib_per_s = 12; mib_per_s < 200; mib_per_s *= 2) {
 		unsigned nights = 0;

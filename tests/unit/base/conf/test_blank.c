@@ -18,9 +18,8 @@ static void gives(void (*blank)(const char *, size_t, FILE *), const char *text,
 	free(out);
 }
 
-static void conf(void **state)
+static void conf(void **)
 {
-	(void)state;
 	gives(vt_redact_corosync_conf,
 	      "totem {\n\ttoken: 1000\n\tkeyfile: /etc/corosync/authkey\n\tkey: abc\n}\n",
 	      "totem {\n\ttoken: 1000\n\tkeyfile: /etc/corosync/authkey\n\tkey: (left out)\n}\n");
@@ -30,9 +29,8 @@ static void conf(void **state)
 	gives(vt_redact_corosync_conf, ":\n\n key\n", ":\n\n key\n");
 }
 
-static void unit(void **state)
+static void unit(void **)
 {
-	(void)state;
 	gives(vt_redact_unit, "# password=x\ndirectory = /srv/vm 1\nhosts = a, b",
 	      "directory = /srv/vm 1\nhosts = a, b\n");
 	gives(vt_redact_unit, "fence.a = fence_ipmilan ip=10.0.0.1 password=s3 lanplus=1\n",
@@ -48,9 +46,8 @@ static void unit(void **state)
 	      "fence.a = fence_x url=(left out)\nfence = none\nfence.b =\n");
 }
 
-static void cib(void **state)
+static void cib(void **)
 {
-	(void)state;
 	gives(vt_redact_cib, "<a><nvpair id=\"p\" name=\"ip\" value=\"10.0.0.1\"/></a>",
 	      "<a><nvpair id=\"p\" name=\"ip\" value=\"10.0.0.1\"/></a>");
 	gives(vt_redact_cib, "<nvpair id=\"p\" name=\"passwd\" value=\"s3\"/>",
@@ -70,9 +67,8 @@ static void cib(void **state)
 	gives(vt_redact_cib, "<a><!-- password <x> --></a>", "<a></a>");
 }
 
-static void broken(void **state)
+static void broken(void **)
 {
-	(void)state;
 	gives(vt_redact_cib, "", "");
 	gives(vt_redact_cib, "<", "<");
 	gives(vt_redact_cib, "<!-- never ends", "");
@@ -80,9 +76,8 @@ static void broken(void **state)
 	gives(vt_redact_cib, "<nvpair name=passwd value=s/>", "<nvpair/>");
 }
 
-static void names(void **state)
+static void names(void **)
 {
-	(void)state;
 	static const char *const secret[] = {"passwd",		 "PASSWORD",	 "password_script",
 					     "ssh_key",		 "auth",	 "secret",
 					     "snmp_priv_passwd", "identity_file"};

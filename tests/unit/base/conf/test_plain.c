@@ -16,7 +16,7 @@
 
 static char text[VT_CONF_FILE_MAX];
 
-static void is_rewritten_and_compared(void **state)
+static void is_rewritten_and_compared(void **)
 {
 	static const char *const cases[][2] = {
 	    {VT_CONF_MARK " MODE='Semi'  # Why\r\n", VT_CONF_MARK " mode=semi  # Why\r\n"},
@@ -33,7 +33,6 @@ static void is_rewritten_and_compared(void **state)
 	    {"start_alone_after_s = 0\nprefer = off\nundo = yes\nresync_max_mbps = 1 MB/s", NULL},
 	};
 	char typed[VT_DIGEST_MAX], plain[VT_DIGEST_MAX];
-	(void)state;
 	for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
 		vt_unitconf_make_plain(strcpy(text, cases[i][0]), cases[i][0]);
 		assert_string_equal(text, cases[i][cases[i][1] != NULL]);
@@ -43,9 +42,8 @@ static void is_rewritten_and_compared(void **state)
 	}
 }
 
-static void a_change_makes_the_file_plain(void **state)
+static void a_change_makes_the_file_plain(void **)
 {
-	(void)state;
 	strcpy(text, "Directory = /vm\nHOSTS = a b\nMODE = Sync\nUndo = off\n");
 	assert_int_equal(vt_unitfile_edit(text, "vm1", "f", "Mode=SEMI\nUNDO=\nprefer=B\n", NULL),
 			 0);
@@ -53,10 +51,9 @@ static void a_change_makes_the_file_plain(void **state)
 	assert_int_equal(vt_unitfile_check_changes("STORE=/a\n", NULL), -EINVAL);
 }
 
-static void only_lines_that_exist_are_named(void **state)
+static void only_lines_that_exist_are_named(void **)
 {
-	struct vt_fail fail = {0};
-	(void)state;
+	struct vt_fail fail = {};
 	strcpy(text, "directory = /vm\nhosts = a b\n");
 	assert_int_equal(vt_unitfile_edit(text, "vm1", "f", "mode=x\n", &fail), -EINVAL);
 	assert_non_null(strstr(fail.text, "new file: mode = 'x'"));
@@ -64,11 +61,10 @@ static void only_lines_that_exist_are_named(void **state)
 	assert_non_null(strstr(fail.text, "f:3: mode = 'x'"));
 }
 
-static void the_other_files(void **state)
+static void the_other_files(void **)
 {
 	struct vt_hostconf host;
 	struct vt_alertconf alert;
-	(void)state;
 	assert_int_equal(vt_hostconf_parse(&host, "Witness = Ping:192.0.2.1\nSELF_FENCE = on", "f",
 					   NULL),
 			 0);
@@ -80,7 +76,7 @@ static void the_other_files(void **state)
 	assert_int_equal(alert.patience_s, 300);
 }
 
-static void vms_stand_for_their_units(void **state)
+static void vms_stand_for_their_units(void **)
 {
 	static const char *const units[][2] = {{"a", "Win10"},
 					       {"b", "web test"},
@@ -98,7 +94,6 @@ static void vms_stand_for_their_units(void **state)
 	};
 	char dir[] = "/tmp/vmtwin-test-plain-XXXXXX";
 	struct vt_unitconf conf;
-	(void)state;
 	assert_non_null(mkdtemp(dir));
 	for (size_t i = 0; i < sizeof units / sizeof units[0]; i++) {
 		snprintf(text, sizeof text, "directory = /vm\nhosts = a b\ndomain = %s",

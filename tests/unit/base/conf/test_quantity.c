@@ -31,7 +31,7 @@ static uint64_t mib_of(const char *text)
 	return REFUSED;
 }
 
-static void durations(void **state)
+static void durations(void **)
 {
 	static const char *const bad[] = {"",
 					  "s",
@@ -47,7 +47,6 @@ static void durations(void **state)
 					  "18446744073709551617",
 					  "213503982335d",
 					  "213503982334d 1d"};
-	(void)state;
 	assert_int_equal(ms_of("90"), 90000);
 	assert_int_equal(ms_of("2.5min"), 150000);
 	assert_int_equal(ms_of("0.5h"), 1800000);
@@ -57,11 +56,10 @@ static void durations(void **state)
 		assert_int_equal(ms_of(bad[i]), REFUSED);
 }
 
-static void sizes(void **state)
+static void sizes(void **)
 {
 	static const char *const bad[] = {"",	  "100", "1.5M",	   "1.1G",
 					  "1G1M", "1Gi", "17592186044417T"};
-	(void)state;
 	assert_int_equal(mib_of("1.5T"), 1536 * 1024);
 	assert_int_equal(mib_of("100 G"), 102400);
 	assert_int_equal(mib_of("500mb"), 500);
@@ -69,10 +67,9 @@ static void sizes(void **state)
 		assert_int_equal(mib_of(bad[i]), REFUSED);
 }
 
-static void pacemaker_reads_less(void **state)
+static void pacemaker_reads_less(void **)
 {
 	uint32_t ms;
-	(void)state;
 	assert_true(vt_time_parse("2.5min", &ms));
 	assert_int_equal(ms, 120000);
 	assert_false(vt_time_parse("1d", &ms));
@@ -80,12 +77,11 @@ static void pacemaker_reads_less(void **state)
 	assert_false(vt_time_parse("1.5.5s", &ms));
 }
 
-static void keys_take_units(void **state)
+static void keys_take_units(void **)
 {
 	struct vt_unitconf unit;
 	struct vt_hostconf host;
 	struct vt_alertconf alert;
-	(void)state;
 	assert_int_equal(vt_unitconf_parse(&unit, "vm1",
 					   UNIT "lease_ms = 0.75 min # long\nlag_max_mib = 0.25G",
 					   "f", NULL),
@@ -99,7 +95,7 @@ static void keys_take_units(void **state)
 	assert_int_equal(alert.patience_s, 3600);
 }
 
-static void written_for_every_release(void **state)
+static void written_for_every_release(void **)
 {
 	static const char *const cases[][2] = {
 	    {"guest_timeout=5m", "guest_timeout = 300\n"},
@@ -110,7 +106,6 @@ static void written_for_every_release(void **state)
 	    {"restart_window=60min", "restart_window = 60min\n"},
 	    {"cluster=5m", "cluster = 5m\n"},
 	};
-	(void)state;
 	for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
 		char text[VT_CONF_FILE_MAX] = UNIT, of_typed[VT_DIGEST_MAX], of_file[VT_DIGEST_MAX];
 		assert_int_equal(vt_unitfile_edit(text, "vm1", "f", cases[i][0], NULL), 0);

@@ -20,9 +20,8 @@
 static char dir[64], file[80];
 static struct vt_fail doubt, fail;
 
-static int begin(void **state)
+static int begin(void **)
 {
-	(void)state;
 	snprintf(dir, sizeof dir, "/tmp/vmtwin-trust-XXXXXX");
 	if (!mkdtemp(dir))
 		return -1;
@@ -34,9 +33,8 @@ static int begin(void **state)
 	return close(fd);
 }
 
-static int end(void **state)
+static int end(void **)
 {
-	(void)state;
 	unlink(file);
 	return rmdir(dir);
 }
@@ -58,17 +56,15 @@ static void refused(const char *advice)
 		fail_msg("'%s' does not advise '%s'", doubt.text, advice);
 }
 
-static void of_root(void **state)
+static void of_root(void **)
 {
-	(void)state;
 	assert_int_equal(opened(), 0);
 	assert_int_equal(chmod(file, 0660), 0); /* of the group root */
 	assert_int_equal(opened(), 0);
 }
 
-static void of_others(void **state)
+static void of_others(void **)
 {
-	(void)state;
 	if (getuid() != 0)
 		skip();
 	assert_int_equal(chown(file, STRANGER, 0), 0);
@@ -88,10 +84,9 @@ static void of_others(void **state)
 	refused("chmod go-w");
 }
 
-static void taken(void **state)
+static void taken(void **)
 {
 	struct stat st;
-	(void)state;
 	if (getuid() != 0)
 		skip();
 	assert_int_equal(chown(dir, STRANGER, STRANGER), 0);
@@ -105,10 +100,9 @@ static void taken(void **state)
 	assert_int_equal(opened(), 0);
 }
 
-static void no_regular_file(void **state)
+static void no_regular_file(void **)
 {
 	char other[80];
-	(void)state;
 	snprintf(other, sizeof other, "%s/other", dir);
 	assert_int_equal(rename(file, other), 0);
 	assert_int_equal(symlink("other", file), 0);

@@ -8,16 +8,15 @@
 #define TEN "ABCDEFGHIJ"
 #define ten "abcdefghij"
 
-static int setup(void **state)
+static int setup(void **)
 {
-	(void)state;
 	scratch_make("unit() { printf 'directory = /srv/%s\\nhosts = a b\\ndomain = %s\\n' $1 $2 "
 		     ">$1.conf; }; unit dc01 DC01; unit apt apt; unit deb-mirror Debian; "
 		     "unit power Power");
 	return 0;
 }
 
-static void derives_a_free_name(void **state)
+static void derives_a_free_name(void **)
 {
 	static const char *const cases[][2] = {
 	    {"web", "web"},
@@ -40,22 +39,19 @@ static void derives_a_free_name(void **state)
 	    {"deb", "deb-2"},
 	    {TEN TEN TEN TEN TEN TEN TEN, ten ten ten ten ten ten "abc"},
 	};
-	(void)state;
 	for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
 		struct vt_unit_name name = vt_unit_name_for(expand("@"), cases[i][0], NULL, NULL);
 		assert_string_equal(name.text, cases[i][1]);
 	}
 }
 
-static bool twice(void *ctx, const char *name)
+static bool twice(void *ctx, [[maybe_unused]] const char *name)
 {
-	(void)name;
 	return ++*(int *)ctx <= 2;
 }
 
-static void a_long_name_makes_room_for_its_number(void **state)
+static void a_long_name_makes_room_for_its_number(void **)
 {
-	(void)state;
 	struct vt_unit_name name =
 	    vt_unit_name_for(expand("@"), TEN TEN TEN TEN TEN TEN TEN, twice, &(int){0});
 	assert_string_equal(name.text, ten ten ten ten ten ten "a-3");

@@ -19,11 +19,10 @@
 
 #define GOOD "directory = /vm/vm1\nhosts = b a\n"
 
-static void test_defaults(void **state)
+static void test_defaults(void **)
 {
 	struct vt_unitconf c;
-	struct vt_fail fail = {0};
-	(void)state;
+	struct vt_fail fail = {};
 	assert_int_equal(vt_unitconf_parse(&c, "vm1", GOOD, "f", &fail), 0);
 	assert_string_equal(c.name, "vm1");
 	assert_string_equal(c.directory, "/vm/vm1");
@@ -71,11 +70,10 @@ static const struct typed {
      "b", 7},
 };
 
-static void test_typed(void **state)
+static void test_typed(void **)
 {
 	struct vt_unitconf c;
-	struct vt_fail fail = {0};
-	(void)state;
+	struct vt_fail fail = {};
 	for (size_t i = 0; i < sizeof typed / sizeof typed[0]; i++) {
 		const struct typed *t = &typed[i];
 		if (vt_unitconf_parse(&c, "vm1", t->text, "f", &fail) != 0)
@@ -89,7 +87,7 @@ static void test_typed(void **state)
 }
 
 /* What is written is read as it was. */
-static void test_quotes(void **state)
+static void test_quotes(void **)
 {
 	static const struct {
 		const char *text, *quotes;
@@ -104,7 +102,6 @@ static void test_quotes(void **state)
 		     {"#", "\""},
 		     {"a \"b\" # c", "'"},
 		     {"a \"b\" # 'c' d", NULL}};
-	(void)state;
 	for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
 		const char *quotes = vt_conf_quotes(cases[i].text);
 		if (!quotes != !cases[i].quotes || (quotes && strcmp(quotes, cases[i].quotes) != 0))
@@ -112,15 +109,14 @@ static void test_quotes(void **state)
 	}
 }
 
-static void test_everything_set(void **state)
+static void test_everything_set(void **)
 {
 	struct vt_unitconf c;
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	static const char text[] =
 	    "# a comment\n\n\tdirectory=/a b/c \n  hosts =  h1\t h2 \n"
 	    "store = /big/s#1\ndomain = My VM\nmode=sync\nport = 1\n"
 	    "link_timeout_ms = 60000\nlease_ms=600000\noutdate_timeout_ms = 1000";
-	(void)state;
 	assert_int_equal(vt_unitconf_parse(&c, "v-m.1_x", text, "f", &fail), 0);
 	assert_string_equal(c.directory, "/a b/c");
 	assert_string_equal(c.store, "/big/s#1");
@@ -133,10 +129,9 @@ static void test_everything_set(void **state)
 	assert_int_equal(c.outdate_timeout_ms, 1000);
 }
 
-static void test_directory_at_the_root(void **state)
+static void test_directory_at_the_root(void **)
 {
 	struct vt_unitconf c;
-	(void)state;
 	assert_int_equal(vt_unitconf_parse(&c, "x", "directory = /x\nhosts = a b\n", "f", NULL), 0);
 	assert_string_equal(c.store, "/.vmtwin/x");
 }
@@ -206,12 +201,11 @@ static const struct {
      "f:1: control character 0x0d in the line; remove it, or if it ends the lines"},
 };
 
-static void test_bad_files(void **state)
+static void test_bad_files(void **)
 {
-	(void)state;
 	for (size_t i = 0; i < sizeof bad_file / sizeof bad_file[0]; i++) {
 		struct vt_unitconf c;
-		struct vt_fail fail = {0};
+		struct vt_fail fail = {};
 		int rc = vt_unitconf_parse(&c, "vm1", bad_file[i].text, "f", &fail);
 		const char *want = bad_file[i].message;
 		if (rc != -EINVAL || strncmp(fail.text, want, strlen(want)) != 0)
@@ -221,14 +215,13 @@ static void test_bad_files(void **state)
 	}
 }
 
-static void test_values_from_options(void **state)
+static void test_values_from_options(void **)
 {
 	static const struct vt_unitconf_value good[] = {{"directory", "/vm/vm1"}, {"hosts", "a b"}};
 	static const struct vt_unitconf_value bad[] = {{"directory", "/vm/vm1"}, {"hosts", "a a"}};
 	static const struct vt_unitconf_value line[] = {{"directory", "/vm/vm1\nport = 1"}};
 	struct vt_unitconf c;
-	struct vt_fail fail = {0};
-	(void)state;
+	struct vt_fail fail = {};
 	assert_int_equal(vt_unitconf_build(&c, "vm1", good, 2, "create", &fail), 0);
 	assert_string_equal(c.store, "/vm/.vmtwin/vm1");
 	assert_int_equal(vt_unitconf_build(&c, "vm1", bad, 2, "create", &fail), -EINVAL);
@@ -238,12 +231,11 @@ static void test_values_from_options(void **state)
 	assert_string_equal(fail.text, "create: control character in the value of directory");
 }
 
-static void test_long_values(void **state)
+static void test_long_values(void **)
 {
 	struct vt_unitconf c;
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	char text[8192];
-	(void)state;
 	snprintf(text, sizeof text, "directory = /%01100d\nhosts = a b\n", 7);
 	assert_int_equal(vt_unitconf_parse(&c, "vm1", text, "f", &fail), -EINVAL);
 	assert_non_null(strstr(fail.text, "the path is too long"));
@@ -261,10 +253,9 @@ static void test_long_values(void **state)
 	assert_non_null(strstr(fail.text, "not a node name"));
 }
 
-static void test_unit_names(void **state)
+static void test_unit_names(void **)
 {
 	char longest[VT_UNIT_NAME_MAX + 2];
-	(void)state;
 	memset(longest, 'a', sizeof longest);
 	longest[VT_UNIT_NAME_MAX] = '\0';
 	assert_true(vt_unit_name_ok("vm1"));
@@ -278,17 +269,16 @@ static void test_unit_names(void **state)
 	assert_false(vt_unit_name_ok("vmtwind"));
 	for (size_t i = 0; i < sizeof bad / sizeof bad[0]; i++) {
 		struct vt_unitconf c;
-		struct vt_fail fail = {0};
+		struct vt_fail fail = {};
 		assert_false(vt_unit_name_ok(bad[i]));
 		assert_int_equal(vt_unitconf_load(&c, "/", bad[i], &fail), -EINVAL);
 		assert_non_null(strstr(fail.text, "can't be a unit's name"));
 	}
 }
 
-static void test_slot_goes_by_name(void **state)
+static void test_slot_goes_by_name(void **)
 {
 	struct vt_unitconf c;
-	(void)state;
 	/* as some editors save it */
 	assert_int_equal(vt_unitconf_parse(&c, "vm1", "\xef\xbb\xbf" GOOD, "f", NULL), 0);
 	assert_int_equal(vt_unitconf_parse(&c, "vm1", GOOD, "f", NULL), 0);
@@ -313,13 +303,12 @@ static int write_file(const char *path, const void *bytes, size_t len)
 	return n == (ssize_t)len ? 0 : -1;
 }
 
-static void test_save_and_load(void **state)
+static void test_save_and_load(void **)
 {
 	char dir[] = "/tmp/vmtwin-test-XXXXXX";
 	char path[128], temp[128];
 	struct vt_unitconf c, again;
-	struct vt_fail fail = {0};
-	(void)state;
+	struct vt_fail fail = {};
 	assert_non_null(mkdtemp(dir));
 	snprintf(path, sizeof path, "%s/vm1.conf", dir);
 	snprintf(temp, sizeof temp, "%s/.vmtwin.new0", dir);
@@ -363,10 +352,9 @@ static void test_save_and_load(void **state)
 	assert_int_equal(vt_unitconf_save(&c, NULL, dir, &fail), -ENOENT);
 }
 
-static void test_nearest(void **state)
+static void test_nearest(void **)
 {
 	static const char *const known[] = {"create", "status", "log"};
-	(void)state;
 	assert_string_equal(vt_nearest("creaet", known, 3), "create");
 	assert_string_equal(vt_nearest("stat", known, 3), "status");
 	assert_string_equal(vt_nearest("logs", known, 3), "log");
@@ -376,11 +364,10 @@ static void test_nearest(void **state)
 	assert_null(vt_nearest("create", known, 0));
 }
 
-static void test_keys_of_the_cluster(void **state)
+static void test_keys_of_the_cluster(void **)
 {
 	struct vt_unitconf c;
-	struct vt_fail fail = {0};
-	(void)state;
+	struct vt_fail fail = {};
 	assert_int_equal(vt_unitconf_parse(&c, "vm1",
 					   GOOD "failover = manual\nring0 = 10.0.0.1 "
 						"10.0.0.2\nfence.h-1 = fence_x ip=1\n",

@@ -16,18 +16,16 @@
 
 static char dir[] = "/tmp/vmtwin-test-mode-XXXXXX", path[64];
 
-static int setup(void **state)
+static int setup(void **)
 {
-	(void)state;
 	if (!mkdtemp(dir))
 		return -1;
 	snprintf(path, sizeof path, "%s/vm1.conf", dir);
 	return 0;
 }
 
-static int teardown(void **state)
+static int teardown(void **)
 {
-	(void)state;
 	unlink(path);
 	return rmdir(dir); /* nothing else was left there */
 }
@@ -52,7 +50,7 @@ static void expect_text(const char *expected)
 	assert_int_equal(st.st_mode & 0777, 0640);
 }
 
-static void changes_its_line_only(void **state)
+static void changes_its_line_only(void **)
 {
 	static const struct {
 		const char *before, *after;
@@ -66,9 +64,8 @@ static void changes_its_line_only(void **state)
 	    {BEFORE "port = 7", BEFORE "port = 7\nmode = semi\n"},
 	    {BEFORE "mode = semi\n", BEFORE "mode = semi\n"},
 	};
-	(void)state;
 	for (size_t i = 0; i < sizeof files / sizeof files[0]; i++) {
-		struct vt_fail fail = {0};
+		struct vt_fail fail = {};
 		const char *after = files[i].after;
 		bool same = after && strcmp(files[i].before, after) == 0;
 		put(files[i].before);
@@ -96,10 +93,9 @@ static int set_at_last(const char *unit, enum vt_mode mode)
 }
 
 /* Each unit keeps its own file, whoever else changes one. */
-static void two_at_once(void **state)
+static void two_at_once(void **)
 {
 	char other[80];
-	(void)state;
 	snprintf(other, sizeof other, "%s/vm2.conf", dir);
 	put(BEFORE "port = 1\n");
 	assert_int_equal(rename(path, other), 0);
@@ -118,19 +114,17 @@ static void two_at_once(void **state)
 	expect_text(BEFORE "port = 1\nmode = sync\n");
 }
 
-static void says_what_is_wrong(void **state)
+static void says_what_is_wrong(void **)
 {
-	struct vt_fail fail = {0};
-	(void)state;
+	struct vt_fail fail = {};
 	assert_int_equal(vt_unitfile_set_mode(dir, "vm2", VT_SEMI, &fail), -ENOENT);
 	assert_non_null(strstr(fail.text, "no unit 'vm2'"));
 	assert_int_equal(vt_unitfile_set_mode(dir, "../vm1", VT_SEMI, &fail), -EINVAL);
 }
 
-static void several_keys_or_none(void **state)
+static void several_keys_or_none(void **)
 {
 	char key[VT_UNITFILE_KEY_MAX];
-	(void)state;
 	put(BEFORE "undo = off\r\nrestarts = 3");
 	assert_int_equal(vt_unitfile_set(dir, "vm1", "restarts=5\nundo=\nprefer = a\n", NULL), 1);
 	expect_text(BEFORE "restarts = 5\nprefer = a\n");

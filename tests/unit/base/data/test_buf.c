@@ -9,13 +9,12 @@
 
 #include "base/data/buf.h"
 
-static void round_trip(void **state)
+static void round_trip(void **)
 {
 	uint8_t bytes[128];
 	struct vt_wbuf w;
 	struct vt_rbuf r;
 	char text[8], raw[3];
-	(void)state;
 	vt_wbuf_init(&w, bytes, sizeof bytes);
 	vt_put_u8(&w, 0xab);
 	vt_put_u16(&w, 0x1234);
@@ -39,21 +38,19 @@ static void round_trip(void **state)
 	assert_true(vt_rbuf_done(&r));
 }
 
-static void integers_are_little_endian(void **state)
+static void integers_are_little_endian(void **)
 {
 	uint8_t bytes[8];
 	struct vt_wbuf w;
-	(void)state;
 	vt_wbuf_init(&w, bytes, sizeof bytes);
 	vt_put_u32(&w, 0x04030201);
 	assert_memory_equal(bytes, "\1\2\3\4", 4);
 }
 
-static void what_does_not_fit_fails_for_good(void **state)
+static void what_does_not_fit_fails_for_good(void **)
 {
 	uint8_t bytes[4] = {9, 9, 9, 9};
 	struct vt_wbuf w;
-	(void)state;
 	vt_wbuf_init(&w, bytes, 3);
 	vt_put_u16(&w, 1);
 	vt_put_u32(&w, 0);
@@ -64,10 +61,9 @@ static void what_does_not_fit_fails_for_good(void **state)
 	assert_int_equal(bytes[3], 9);
 }
 
-static void corrupt_short_integer(void **state)
+static void corrupt_short_integer(void **)
 {
 	struct vt_rbuf r;
-	(void)state;
 	vt_rbuf_init(&r, "abc", 3);
 	assert_int_equal(vt_get_u32(&r), 0);
 	assert_true(r.failed);
@@ -75,14 +71,13 @@ static void corrupt_short_integer(void **state)
 	assert_false(vt_rbuf_done(&r));
 }
 
-static void corrupt_string_length(void **state)
+static void corrupt_string_length(void **)
 {
 	static const uint8_t past_end[] = {0xff, 0xff, 'a'};
 	static const uint8_t with_nul[] = {3, 0, 'a', 0, 'b'};
 	static const uint8_t too_long[] = {4, 0, 'a', 'b', 'c', 'd'};
 	struct vt_rbuf r;
 	char out[4];
-	(void)state;
 	vt_rbuf_init(&r, past_end, sizeof past_end);
 	vt_get_str(&r, out, sizeof out);
 	assert_true(r.failed);
@@ -95,11 +90,10 @@ static void corrupt_string_length(void **state)
 	assert_true(r.failed);
 }
 
-static void corrupt_reference_past_end(void **state)
+static void corrupt_reference_past_end(void **)
 {
 	struct vt_rbuf r;
 	char out[8];
-	(void)state;
 	vt_rbuf_init(&r, "abcd", 4);
 	assert_null(vt_get_ref(&r, SIZE_MAX));
 	assert_true(r.failed);

@@ -4,11 +4,10 @@
 #include "base/os/clock.h"
 #include "base/data/delays.h"
 
-static void the_worst_counts_for_a_day_at_least(void **state)
+static void the_worst_counts_for_a_day_at_least(void **)
 {
 	const uint64_t day = VT_DELAYS_DAY_NS;
-	struct vt_delays d = {0};
-	(void)state;
+	struct vt_delays d = {};
 	vt_delays_note(&d, 5, 3 * VT_NS_PER_MS);
 	vt_delays_note(&d, day, 700 * VT_NS_PER_MS);
 	vt_delays_note(&d, day + 5, 2 * VT_NS_PER_MS);

@@ -33,24 +33,21 @@ static struct item *find(uint64_t key)
 	return NULL;
 }
 
-static int end(void **state)
+static int end(void **)
 {
-	(void)state;
 	vt_hash_free(&table);
 	return 0;
 }
 
-static void a_zeroed_table_is_empty(void **state)
+static void a_zeroed_table_is_empty(void **)
 {
-	(void)state;
 	assert_null(find(1));
 	vt_hash_clear(&table);
 	vt_hash_drain(&table, NULL);
 }
 
-static void grows_and_loses_nothing(void **state)
+static void grows_and_loses_nothing(void **)
 {
-	(void)state;
 	assert_int_equal(vt_hash_init(&table, 1, key_of), 0);
 	for (unsigned i = 0; i < MANY; i++) {
 		add(i, i * 3);
@@ -61,9 +58,8 @@ static void grows_and_loses_nothing(void **state)
 		assert_ptr_equal(find(key), key % 3 ? NULL : &items[key / 3]);
 }
 
-static void a_fixed_table_keeps_its_memory(void **state)
+static void a_fixed_table_keeps_its_memory(void **)
 {
-	(void)state;
 	assert_int_equal(vt_hash_init(&table, 2, NULL), 0);
 	const void *before = table.chain;
 	for (unsigned i = 0; i < 1000; i++)
@@ -79,10 +75,9 @@ static void a_fixed_table_keeps_its_memory(void **state)
 	assert_ptr_equal(table.chain, before);
 }
 
-static void removes_from_any_place_of_a_chain(void **state)
+static void removes_from_any_place_of_a_chain(void **)
 {
 	enum { COUNT = 101 }; /* a prime: the steps below reach each item once */
-	(void)state;
 	assert_int_equal(vt_hash_init(&table, 1, NULL), 0);
 	for (unsigned i = 0; i < COUNT; i++)
 		add(i, i);
@@ -100,9 +95,8 @@ static void take_out(struct vt_hash_link *link)
 	vt_hash_remove(&table, link, key_of(link));
 }
 
-static void drains_each_entry_once(void **state)
+static void drains_each_entry_once(void **)
 {
-	(void)state;
 	assert_int_equal(vt_hash_init(&table, 4, key_of), 0);
 	for (unsigned i = 0; i < 1000; i++)
 		add(i, i);
@@ -127,9 +121,8 @@ static uint64_t spread_key(unsigned kind, uint64_t i)
 }
 
 /* Inode numbers, regions of files and numbered names are far from random. */
-static void regular_keys_give_short_chains(void **state)
+static void regular_keys_give_short_chains(void **)
 {
-	(void)state;
 	assert_int_equal(vt_hash_init(&table, 16, NULL), 0);
 	for (unsigned kind = 0; kind < 7; kind++) {
 		unsigned passed = 0;

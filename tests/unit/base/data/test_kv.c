@@ -17,9 +17,8 @@
 static struct vt_kv kv, copy;
 static uint8_t msg[VT_CTL_MSG_MAX];
 
-static void add_and_get(void **state)
+static void add_and_get(void **)
 {
-	(void)state;
 	vt_kv_init(&kv);
 	vt_kv_add(&kv, "cmd", "start");
 	vt_kv_add(&kv, "timeout_ms", "%d", 5000);
@@ -34,9 +33,8 @@ static void add_and_get(void **state)
 	assert_int_equal(vt_kv_long(&kv, "empty", 3), 3);
 }
 
-static void bad_key_is_left_out(void **state)
+static void bad_key_is_left_out(void **)
 {
-	(void)state;
 	vt_kv_init(&kv);
 	vt_kv_add(&kv, "Upper", "x");
 	assert_true(kv.failed);
@@ -46,10 +44,9 @@ static void bad_key_is_left_out(void **state)
 	assert_true(kv.failed);
 }
 
-static void overflow_leaves_the_pair_out_whole(void **state)
+static void overflow_leaves_the_pair_out_whole(void **)
 {
 	char big[VT_KV_MAX];
-	(void)state;
 	memset(big, 'v', sizeof big - 1);
 	big[sizeof big - 1] = '\0';
 	vt_kv_init(&kv);
@@ -65,9 +62,8 @@ static void overflow_leaves_the_pair_out_whole(void **state)
 	assert_int_equal(kv.len, VT_KV_MAX);
 }
 
-static void frames_round_trip(void **state)
+static void frames_round_trip(void **)
 {
-	(void)state;
 	vt_kv_init(&kv);
 	vt_kv_add(&kv, "cmd", "monitor");
 	vt_kv_add(&kv, "unit", "vm1");
@@ -81,9 +77,8 @@ static void frames_round_trip(void **state)
 	assert_memory_equal(copy.bytes, kv.bytes, kv.len);
 }
 
-static void encode_refuses_what_is_incomplete(void **state)
+static void encode_refuses_what_is_incomplete(void **)
 {
-	(void)state;
 	vt_kv_init(&kv);
 	vt_kv_add(&kv, "BAD", "x");
 	assert_int_equal(vt_ctl_encode_request(&kv, msg, sizeof msg), -EMSGSIZE);
@@ -92,9 +87,8 @@ static void encode_refuses_what_is_incomplete(void **state)
 	assert_int_equal(vt_ctl_encode_reply(&kv, msg, 8), -EMSGSIZE);
 }
 
-static void corrupt_sets(void **state)
+static void corrupt_sets(void **)
 {
-	(void)state;
 	assert_int_equal(vt_kv_decode(&kv, "a\0b", 3), -EBADMSG);    /* no end */
 	assert_int_equal(vt_kv_decode(&kv, "a\0b\0c", 6), -EBADMSG); /* key without value */
 	assert_int_equal(vt_kv_decode(&kv, "\0\0", 2), -EBADMSG);    /* empty key */
@@ -106,10 +100,9 @@ static void corrupt_sets(void **state)
 	assert_string_equal(vt_kv_get(&kv, "a"), "");
 }
 
-static void corrupt_frames(void **state)
+static void corrupt_frames(void **)
 {
 	struct qb_ipc_request_header head;
-	(void)state;
 	vt_kv_init(&kv);
 	vt_kv_add(&kv, "a", "x");
 	ssize_t n = vt_ctl_encode_request(&kv, msg, sizeof msg);
@@ -129,12 +122,11 @@ static void corrupt_frames(void **state)
 
 /* Random bytes in place of a set: it is refused, or what it gives can be walked inside its
  * bounds. */
-static void corrupt_random_sets(void **state)
+static void corrupt_random_sets(void **)
 {
-	(void)state;
 	srandom(1);
 	for (int i = 0; i < 20000; i++) {
-		char bytes[24] = {0};
+		char bytes[24] = {};
 		size_t len = (size_t)random() % sizeof bytes;
 		for (size_t b = 0; b < len; b++)
 			bytes[b] = "ab\0\0Z"[random() % 5];

@@ -5,10 +5,9 @@
 
 #define S 1000000000u
 
-static void steady(void **state)
+static void steady(void **)
 {
-	struct vt_rate r = {0};
-	(void)state;
+	struct vt_rate r = {};
 	assert_int_equal(vt_rate_per_s(&r, 5 * (uint64_t)S), 0);
 	assert_int_equal(vt_rate_left_s(&r, 5 * (uint64_t)S, 100), -1);
 	for (uint64_t ms = 0; ms <= 100000; ms += 100) {
@@ -22,11 +21,10 @@ static void steady(void **state)
 }
 
 /* Equal data is compared quickly, other data must be sent: only what was last counts. */
-static void becomes_slow(void **state)
+static void becomes_slow(void **)
 {
-	struct vt_rate r = {0};
+	struct vt_rate r = {};
 	uint64_t done = 0, at = 0;
-	(void)state;
 	for (; at < 100; at++)
 		vt_rate_note(&r, at * S, done += 1000);
 	for (; at < 131; at++)
@@ -34,10 +32,9 @@ static void becomes_slow(void **state)
 	assert_int_equal(vt_rate_per_s(&r, (at - 1) * S), 10);
 }
 
-static void stands_still(void **state)
+static void stands_still(void **)
 {
-	struct vt_rate r = {0};
-	(void)state;
+	struct vt_rate r = {};
 	for (uint64_t at = 0; at <= 10; at++)
 		vt_rate_note(&r, at * S, at * 100);
 	assert_int_equal(vt_rate_per_s(&r, 11 * (uint64_t)S), 100);
@@ -46,10 +43,9 @@ static void stands_still(void **state)
 	assert_int_equal(vt_rate_left_s(&r, 100000 * (uint64_t)S, 1), -1);
 }
 
-static void begins_anew(void **state)
+static void begins_anew(void **)
 {
-	struct vt_rate r = {0};
-	(void)state;
+	struct vt_rate r = {};
 	for (uint64_t at = 0; at <= 40; at++)
 		vt_rate_note(&r, at * S, at * 1000);
 	vt_rate_note(&r, 41 * (uint64_t)S, 5);

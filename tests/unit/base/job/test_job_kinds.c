@@ -28,7 +28,7 @@ static bool has_blocking_phase(enum vt_job_kind kind)
 }
 
 /* One line for each phase, and one letter for each job, in the order of their enums. */
-static void each_interrupted_job_has_its_verdicts(void **state)
+static void each_interrupted_job_has_its_verdicts(void **)
 {
 	static const char letters[] = {[VT_GATE_RESUMES] = 'f',	 /* it finishes the job */
 				       [VT_GATE_REPLACES] = 'e', /* it ends the job */
@@ -67,7 +67,6 @@ static void each_interrupted_job_has_its_verdicts(void **state)
 	    [VT_DELETE_DELETING] = "X.X XX X XXXXXX XXX XX XXf .. ....",
 	    [VT_DISCARD_FORK_EXCHANGING] = "e.e ee e eeeeee eee ee eee .f ....",
 	};
-	(void)state;
 	for (enum vt_job_phase phase = 1; phase < VT_JOB_PHASES; phase++) {
 		const char *letter = expected[phase];
 		for (enum vt_job_kind kind = 1; kind < VT_JOB_KINDS; kind++) {
@@ -79,9 +78,8 @@ static void each_interrupted_job_has_its_verdicts(void **state)
 	}
 }
 
-static void a_job_that_runs_is_left_alone(void **state)
+static void a_job_that_runs_is_left_alone(void **)
 {
-	(void)state;
 	for (enum vt_job_kind kind = 1; kind < VT_JOB_KINDS; kind++) {
 		enum vt_job_scope scope = vt_jobs[kind].scope;
 		bool conflicts = scope == VT_CLAIMS_UNIT || scope == VT_CLAIMS_SITE;
@@ -93,9 +91,8 @@ static void a_job_that_runs_is_left_alone(void **state)
 }
 
 /* No record needs unlocking by hand, and none holds up a stop or work on a host. */
-static void there_is_always_a_way_on(void **state)
+static void there_is_always_a_way_on(void **)
 {
-	(void)state;
 	for (enum vt_job_phase phase = 1; phase < VT_JOB_PHASES; phase++) {
 		enum vt_job_kind kind = vt_phases[phase].kind;
 		holds(vt_gate_decide(kind, phase, false) == VT_GATE_RESUMES);
@@ -108,9 +105,8 @@ static void there_is_always_a_way_on(void **state)
 	}
 }
 
-static void no_mixture_of_files_is_started(void **state)
+static void no_mixture_of_files_is_started(void **)
 {
-	(void)state;
 	for (enum vt_job_phase phase = 1; phase < VT_JOB_PHASES; phase++) {
 		enum vt_job_kind kind = VT_JOB_START;
 		bool blocks = vt_phase_has(phase, VT_PHASE_BLOCKS_START);
@@ -128,9 +124,8 @@ static void no_mixture_of_files_is_started(void **state)
 	}
 }
 
-static void nothing_is_discarded_without_a_person(void **state)
+static void nothing_is_discarded_without_a_person(void **)
 {
-	(void)state;
 	for (enum vt_job_phase phase = 1; phase < VT_JOB_PHASES; phase++) {
 		enum vt_job_kind kind = vt_phases[phase].kind;
 		bool is_past_discarding = strcmp(vt_phases[phase].name, "starting") == 0;
@@ -143,9 +138,8 @@ static void nothing_is_discarded_without_a_person(void **state)
 	}
 }
 
-static void names_lead_back(void **state)
+static void names_lead_back(void **)
 {
-	(void)state;
 	for (enum vt_job_kind kind = 1; kind < VT_JOB_KINDS; kind++) {
 		assert_int_equal(vt_job_kind_of(vt_jobs[kind].name), kind);
 	}

@@ -6,9 +6,8 @@
 
 static struct vt_apt_plan plan;
 
-static void the_plan_has_what_comes_and_what_stays(void **state)
+static void the_plan_has_what_comes_and_what_stays(void **)
 {
-	(void)state;
 	vt_apt_plan_parse(&plan,
 			  "Calculating upgrade...\n"
 			  "The following packages were automatically installed and are no longer "
@@ -28,9 +27,8 @@ static void the_plan_has_what_comes_and_what_stays(void **state)
 	assert_string_equal(plan.kept_back, "");
 }
 
-static void only_kernels_are_taken_from_what_would_be_removed(void **state)
+static void only_kernels_are_taken_from_what_would_be_removed(void **)
 {
-	(void)state;
 	vt_apt_plan_parse(&plan,
 			  "Remv linux-image-6.1.0-9-amd64 [6.1.27-1]\nRemv libfuse2 [2.9.9-6]\n"
 			  "Remv linux-image-amd64 [6.1.27-1]\nRemv linux-headers-6.1.0-9-common "

@@ -28,10 +28,9 @@ static bool is_deserted(const int ends[2])
 	return deserted;
 }
 
-static void it_answers_even_without_descriptors(void **state)
+static void it_answers_even_without_descriptors(void **)
 {
 	struct rlimit before;
-	(void)state;
 	int *answer = vt_child_memory(sizeof *answer);
 	pid_t pid = vt_child_fork();
 	if (pid == 0) {
@@ -48,10 +47,9 @@ static void it_answers_even_without_descriptors(void **state)
 	munmap(answer, sizeof *answer);
 }
 
-static void a_late_one_is_killed(void **state)
+static void a_late_one_is_killed(void **)
 {
 	int ends[2];
-	(void)state;
 	assert_int_equal(pipe(ends), 0);
 	pid_t pid = vt_child_fork();
 	if (pid == 0)
@@ -60,10 +58,9 @@ static void a_late_one_is_killed(void **state)
 	assert_true(is_deserted(ends));
 }
 
-static void it_ends_with_its_parent(void **state)
+static void it_ends_with_its_parent(void **)
 {
 	int ends[2];
-	(void)state;
 	assert_int_equal(pipe(ends), 0);
 	pid_t pid = vt_child_fork();
 	if (pid == 0 && vt_child_fork() == 0) {

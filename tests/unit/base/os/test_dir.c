@@ -11,9 +11,8 @@
 
 #include "base/os/dir.h"
 
-static void test_within(void **state)
+static void test_within(void **)
 {
-	(void)state;
 	static const struct {
 		const char *path, *dir;
 		bool within;
@@ -26,9 +25,8 @@ static void test_within(void **state)
 		assert_int_equal(vt_path_within(cases[i].path, cases[i].dir), cases[i].within);
 }
 
-static void test_files(void **state)
+static void test_files(void **)
 {
-	(void)state;
 	static const char *const files[] = {"vm2.conf",	    "vm1.conf", "a b.conf", ".vm3.conf",
 					    "vm4.conf.new", ".conf",	"vm5"};
 	char dir[] = "/tmp/vmtwin-units.XXXXXX", path[64];
@@ -56,10 +54,9 @@ static void test_files(void **state)
 	assert_null(names);
 }
 
-static void test_each(void **state)
+static void test_each(void **)
 {
 	int error = 0, count = 0, fd = -1;
-	(void)state;
 	VT_DIR_EACH_AT (e, AT_FDCWD, "/proc/self/task", &error) {
 		assert_int_equal(atoi(e.name), getpid());
 		count++;

@@ -8,9 +8,8 @@
 
 #include "base/os/distribution.h"
 
-static int make_hosts(void **state)
+static int make_hosts(void **)
 {
-	(void)state;
 	scratch_make("f() { for file; do install -D /dev/null $file; done; }; "
 		     "u=usr/lib/systemd/system; e=etc/systemd/system; "
 		     "f debian/etc/debian_version debian/usr/bin/dnf debian/$u/libvirtd.service; "
@@ -35,9 +34,8 @@ static void advises(const char *host, const char *expected)
 	assert_string_equal(said, expected);
 }
 
-static void packages_and_daemons(void **state)
+static void packages_and_daemons(void **)
 {
-	(void)state;
 	advises("@/debian",
 		"apt-get install iputils-ping; apt-get install --reinstall drbd-utils; libvirtd");
 	advises("@/new", "dnf install iputils; dnf reinstall drbd-utils; virtqemud");

@@ -23,9 +23,8 @@ static char dir[64];
 static bool may_mount;
 
 /* A private mount namespace: nothing of this test is seen outside, nothing is left behind. */
-static int setup(void **state)
+static int setup(void **)
 {
-	(void)state;
 	snprintf(dir, sizeof dir, "/tmp/vmtwin mount.XXXXXX");
 	if (!mkdtemp(dir))
 		return -1;
@@ -34,9 +33,8 @@ static int setup(void **state)
 	return 0;
 }
 
-static int teardown(void **state)
+static int teardown(void **)
 {
-	(void)state;
 	return rmdir(dir);
 }
 
@@ -55,10 +53,9 @@ static int mount_dead_fuse(void)
 	return fd;
 }
 
-static void lines_are_taken_apart(void **state)
+static void lines_are_taken_apart(void **)
 {
 	struct vt_mountinfo mi;
-	(void)state;
 	assert_int_equal(vt_mountinfo_parse(&mi, "36 35 98:3 /mnt1 /mnt\\0402 rw,noatime master:1 "
 						 "shared:7 - ext3 /dev/root rw,errors=continue\n"),
 			 0);
@@ -70,7 +67,7 @@ static void lines_are_taken_apart(void **state)
 	assert_string_equal(mi.type, "fuse.vmtwin");
 }
 
-static void corrupt_lines(void **state)
+static void corrupt_lines(void **)
 {
 	static const char *const bad[] = {
 	    "",
@@ -90,16 +87,14 @@ static void corrupt_lines(void **state)
 	    "36 35 98:0 / /\\777 rw - t s o",
 	};
 	struct vt_mountinfo mi;
-	(void)state;
 	for (size_t i = 0; i < sizeof bad / sizeof bad[0]; i++)
 		assert_int_equal(vt_mountinfo_parse(&mi, bad[i]), -EBADMSG);
 }
 
-static void corrupt_long_fields(void **state)
+static void corrupt_long_fields(void **)
 {
 	struct vt_mountinfo mi;
 	char line[8192];
-	(void)state;
 	int at = snprintf(line, sizeof line, "36 35 98:0 / /");
 	memset(line + at, 'x', 5000);
 	snprintf(line + at + 5000, sizeof line - (size_t)at - 5000, " rw - t s o");
@@ -110,21 +105,19 @@ static void corrupt_long_fields(void **state)
 	assert_int_equal(vt_mountinfo_parse(&mi, line), -EBADMSG);
 }
 
-static void root_is_mounted_and_a_plain_directory_is_not(void **state)
+static void root_is_mounted_and_a_plain_directory_is_not(void **)
 {
 	char type[64] = "";
-	(void)state;
 	assert_int_equal(vt_mount_at("/", type, sizeof type, NULL), 1);
 	assert_true(type[0] != '\0');
 	assert_int_equal(vt_mount_at(dir, type, sizeof type, NULL), 0);
 	assert_int_equal(vt_mount_detach(dir, NULL), 0);
 }
 
-static void others_mounts_are_left_alone(void **state)
+static void others_mounts_are_left_alone(void **)
 {
 	struct vt_fail fail = {.code = 0};
 	char type[64];
-	(void)state;
 	if (!may_mount)
 		skip();
 	assert_int_equal(mount("none", dir, "tmpfs", 0, NULL), 0);
@@ -134,12 +127,11 @@ static void others_mounts_are_left_alone(void **state)
 	assert_int_equal(umount2(dir, 0), 0);
 }
 
-static void a_dead_mount_is_detached(void **state)
+static void a_dead_mount_is_detached(void **)
 {
 	char type[64], byte[8192];
 	unsigned minor = 0;
 	struct stat st;
-	(void)state;
 	int fd = -1;
 	if (may_mount)
 		fd = mount_dead_fuse();
@@ -158,10 +150,9 @@ static void a_dead_mount_is_detached(void **state)
 	close(fd);
 }
 
-static void ours_on_top_of_anothers(void **state)
+static void ours_on_top_of_anothers(void **)
 {
 	char type[64];
-	(void)state;
 	if (!may_mount)
 		skip();
 	assert_int_equal(mount("none", dir, "tmpfs", 0, NULL), 0);

@@ -18,11 +18,10 @@
 #include "base/os/temp_file.h"
 #include "base/text/shell.h"
 
-static void complete_or_as_it_was(void **state)
+static void complete_or_as_it_was(void **)
 {
 	char home[] = "/tmp/vmtwin-replace.XXXXXX", text[8] = "";
 	struct stat st;
-	(void)state;
 	assert_non_null(mkdtemp(home));
 	int dir = open(home, O_RDONLY | O_DIRECTORY);
 	int left =
@@ -53,11 +52,10 @@ static bool has_text(const char *home, const char *name, const char *wanted)
 	       strcmp(text, wanted) == 0;
 }
 
-static void an_unfinished_writer_is_left_alone(void **state)
+static void an_unfinished_writer_is_left_alone(void **)
 {
 	char home[] = "/tmp/vmtwin-replace.XXXXXX";
 	struct vt_temp_file slow, next;
-	(void)state;
 	assert_non_null(mkdtemp(home));
 	int dir = open(home, O_RDONLY | O_DIRECTORY);
 	assert_int_equal(vt_temp_open(&slow, dir), 0);
@@ -87,11 +85,10 @@ static bool writes_often(const char *home, const char *name)
 	return unlink(VT_WORD("%s/%s", home, name)) == 0;
 }
 
-static void writers_at_once_all_succeed(void **state)
+static void writers_at_once_all_succeed(void **)
 {
 	char home[] = "/tmp/vmtwin-replace.XXXXXX";
 	int status;
-	(void)state;
 	assert_non_null(mkdtemp(home));
 	for (int writer = 0; writer < 3; writer++)
 		if (fork() == 0)

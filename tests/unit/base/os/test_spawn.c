@@ -23,16 +23,15 @@ static int run(char *out, size_t cap, int timeout_ms, const char *script)
 	return vt_run(argv, timeout_ms, out, cap);
 }
 
-static void output_and_exit_code(void **state)
+static void output_and_exit_code(void **)
 {
 	char out[64];
-	(void)state;
 	assert_int_equal(run(out, sizeof out, 10000, "echo hello; exit 3"), 3);
 	assert_string_equal(out, "hello\n");
 	assert_int_equal(run(NULL, 0, 10000, "exit 0"), 0);
 }
 
-static void errors_are_kept_as_wished(void **state)
+static void errors_are_kept_as_wished(void **)
 {
 	const char *const *argv = ARGV("/bin/sh", "-c", "printf out; printf err >&2; exit $(cat)");
 	static const struct {
@@ -47,7 +46,6 @@ static void errors_are_kept_as_wished(void **state)
 	};
 	char said[16];
 	struct vt_captured_output whole;
-	(void)state;
 	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
 		const struct vt_run how = {cases[i].output, cases[i].errors, .captured = said,
 					   .cap = sizeof said, .input = cases[i].code};
@@ -63,18 +61,16 @@ static void errors_are_kept_as_wished(void **state)
 	free(whole.output);
 }
 
-static void long_output_is_cut(void **state)
+static void long_output_is_cut(void **)
 {
 	char out[16];
-	(void)state;
 	assert_int_equal(run(out, sizeof out, 20000, "head -c 300000 /dev/zero | tr '\\0' x"), 0);
 	assert_int_equal(strlen(out), sizeof out - 1);
 }
 
-static void timeout_kills_it_and_its_children(void **state)
+static void timeout_kills_it_and_its_children(void **)
 {
 	char out[64];
-	(void)state;
 	uint64_t start_ns = vt_boottime_ns();
 	assert_int_equal(run(out, sizeof out, 300, "sleep 60 & echo $!; wait"), -ETIMEDOUT);
 	assert_true(vt_boottime_ns() - start_ns < 10000000000ULL);
@@ -95,47 +91,42 @@ static void timeout_kills_it_and_its_children(void **state)
 	assert_int_not_equal(kill(pid, 0), 0);
 }
 
-static void a_child_that_keeps_the_output_does_not_delay(void **state)
+static void a_child_that_keeps_the_output_does_not_delay(void **)
 {
 	char out[64];
-	(void)state;
 	uint64_t start_ns = vt_boottime_ns();
 	assert_int_equal(run(out, sizeof out, 20000, "sleep 3 & echo done"), 0);
 	assert_string_equal(out, "done\n");
 	assert_true(vt_boottime_ns() - start_ns < 2500000000ULL);
 }
 
-static void death_by_signal(void **state)
+static void death_by_signal(void **)
 {
-	(void)state;
 	assert_int_equal(run(NULL, 0, 10000, "kill -9 $$"), -ECHILD);
 }
 
-static void errors_of_exec(void **state)
+static void errors_of_exec(void **)
 {
 	const char *missing[] = {"/nonexistent/program", NULL};
 	const char *relative[] = {"true", NULL};
 	const char *directory[] = {"/", NULL};
-	(void)state;
 	assert_int_equal(vt_run(missing, 1000, NULL, 0), -ENOENT);
 	assert_int_equal(vt_spawn(missing, -1, 0), -ENOENT);
 	assert_int_equal(vt_run(relative, 1000, NULL, 0), -EINVAL);
 	assert_int_equal(vt_run(directory, 1000, NULL, 0), -EACCES);
 }
 
-static void no_shell_between(void **state)
+static void no_shell_between(void **)
 {
 	char out[64];
 	const char *argv[] = {"/bin/echo", "$HOME; `id`", NULL};
-	(void)state;
 	assert_int_equal(vt_run(argv, 5000, out, sizeof out), 0);
 	assert_string_equal(out, "$HOME; `id`\n");
 }
 
-static void only_keep_fd_is_inherited(void **state)
+static void only_keep_fd_is_inherited(void **)
 {
 	char script[200];
-	(void)state;
 	int kept = open("/dev/null", O_RDONLY | O_CLOEXEC);
 	int other = open("/dev/null", O_RDONLY);
 	assert_true(kept >= 3 && other >= 3);
@@ -154,25 +145,23 @@ static void only_keep_fd_is_inherited(void **state)
 	close(other);
 }
 
-static void a_silent_child_writes_nowhere(void **state)
+static void a_silent_child_writes_nowhere(void **)
 {
 	const char *argv[] = {"/bin/sh", "-c",
 			      "test /proc/$$/fd/1 -ef /dev/null -a /proc/$$/fd/2 -ef /dev/null",
 			      NULL};
 	int status = 1;
-	(void)state;
 	pid_t pid = vt_spawn(argv, -1, VT_SPAWN_SILENT);
 	assert_true(pid > 0);
 	assert_int_equal(waitpid(pid, &status, 0), pid);
 	assert_int_equal(status, 0);
 }
 
-static void new_session_and_signals_reset(void **state)
+static void new_session_and_signals_reset(void **)
 {
 	int status = 0;
 	const char *argv[] = {"/bin/sleep", "30", NULL};
 	sigset_t block;
-	(void)state;
 	sigemptyset(&block);
 	sigaddset(&block, SIGTERM);
 	sigprocmask(SIG_BLOCK, &block, NULL);
@@ -189,10 +178,9 @@ static void new_session_and_signals_reset(void **state)
 
 /* Whoever started us may have ignored SIGCHLD: `trap '' CHLD` in a shell is inherited by all that
  * it starts. */
-static void results_where_sigchld_was_ignored(void **state)
+static void results_where_sigchld_was_ignored(void **)
 {
 	char out[64];
-	(void)state;
 	signal(SIGCHLD, SIG_IGN);
 	assert_int_equal(run(out, sizeof out, 10000, "echo hello; exit 3"), 3);
 	assert_string_equal(out, "hello\n");
@@ -202,17 +190,15 @@ static void results_where_sigchld_was_ignored(void **state)
 	signal(SIGCHLD, SIG_DFL);
 }
 
-static void note_signal(int number)
+static void note_signal([[maybe_unused]] int number)
 {
-	(void)number;
 }
 
 /* The master's own handler stays, and hears of its children. */
-static void a_handler_of_sigchld_stays(void **state)
+static void a_handler_of_sigchld_stays(void **)
 {
 	struct sigaction act;
 	sigset_t mask;
-	(void)state;
 	signal(SIGCHLD, note_signal);
 	sigemptyset(&mask);
 	sigaddset(&mask, SIGCHLD);

@@ -14,11 +14,10 @@ static const struct vt_progress running = {.percent = 43,
 					   .done_bytes = 43 * GIB / 10,
 					   .bytes_per_s = 15 << 19};
 
-static void says_what_is_told(void **state)
+static void says_what_is_told(void **)
 {
 	struct vt_progress p = running;
 	char text[VT_PROGRESS_TEXT];
-	(void)state;
 	assert_string_equal(vt_progress_text(&p, text),
 			    "43%, ETA 12 min, 4.3 of 10.0 GiB, 7.5 MiB/s");
 	p.eta_s = -1;
@@ -29,30 +28,27 @@ static void says_what_is_told(void **state)
 }
 
 /* They come from the other host. */
-static void largest_numbers_are_not_cut(void **state)
+static void largest_numbers_are_not_cut(void **)
 {
 	const struct vt_progress p = {99, LONG_MAX, UINT64_MAX, UINT64_MAX, UINT64_MAX};
 	char text[VT_PROGRESS_TEXT];
-	(void)state;
 	assert_string_equal(vt_progress_text(&p, text),
 			    "99%, ETA 2562047788015215 h 30 min, 16777216.0 of 16777216.0 TiB, "
 			    "17592186044416.0 MiB/s");
 }
 
-static void small_changes_are_no_news(void **state)
+static void small_changes_are_no_news(void **)
 {
 	const struct vt_progress p = {49, 100, running.total_bytes, 49 * GIB / 10, GIB};
 	struct vt_progress stands = running;
-	(void)state;
 	stands.eta_s = -1;
 	assert_false(vt_progress_is_worth_publishing(&p, &running, 4 * MINUTE));
 	assert_false(vt_progress_is_worth_publishing(&stands, &running, 4 * MINUTE));
 }
 
-static void these_are(void **state)
+static void these_are(void **)
 {
 	struct vt_progress next_step = running, no_estimate = running;
-	(void)state;
 	next_step.percent = 50;
 	no_estimate.eta_s = -1;
 	assert_true(vt_progress_is_worth_publishing(&next_step, &running, 0));

@@ -34,9 +34,8 @@ static void plug(int ring, bool in)
 	samples[ring].outages += !in;
 }
 
-static int begin(void **state)
+static int begin(void **)
 {
-	(void)state;
 	memset(rings, 0, sizeof rings);
 	samples[0] = samples[1] =
 	    (struct vt_ring_sample){.exists = true, .connected = true, .outages = 7, .pings = 90};
@@ -46,9 +45,8 @@ static int begin(void **state)
 	return 0;
 }
 
-static void one_outage_ends_with_its_cause(void **state)
+static void one_outage_ends_with_its_cause(void **)
 {
-	(void)state;
 	plug(1, false);
 	pass(2 * STEP_S);
 	assert_int_equal(rings[1].state, VT_RING_DOWN);
@@ -59,9 +57,8 @@ static void one_outage_ends_with_its_cause(void **state)
 	assert_int_equal(changes, 2);
 }
 
-static void a_loose_cable_is_one_fault(void **state)
+static void a_loose_cable_is_one_fault(void **)
 {
-	(void)state;
 	for (int i = 0; i < 100; i++) {
 		plug(1, false);
 		pass(20);
@@ -78,9 +75,8 @@ static void a_loose_cable_is_one_fault(void **state)
 	assert_int_equal(rings[1].state, VT_RING_HEALTHY);
 }
 
-static void lost_pings_make_it_lossy_until_it_is_calm(void **state)
+static void lost_pings_make_it_lossy_until_it_is_calm(void **)
 {
-	(void)state;
 	for (int i = 0; i < VT_RING_LOSSES; i++) {
 		assert_int_equal(rings[1].state, VT_RING_HEALTHY);
 		samples[1].pongs--;
@@ -96,9 +92,8 @@ static void lost_pings_make_it_lossy_until_it_is_calm(void **state)
 	assert_int_equal(changes, 2);
 }
 
-static void late_answers_and_rare_losses_are_no_fault(void **state)
+static void late_answers_and_rare_losses_are_no_fault(void **)
 {
-	(void)state;
 	for (int i = 0; i < 20; i++) {
 		samples[1].pongs -= (uint64_t)i + 1;
 		pass(STEP_S);
@@ -112,9 +107,8 @@ static void late_answers_and_rare_losses_are_no_fault(void **state)
 	assert_int_equal(changes, 0);
 }
 
-static void reboots_of_the_other_host_are_no_fault(void **state)
+static void reboots_of_the_other_host_are_no_fault(void **)
 {
-	(void)state;
 	for (int i = 0; i < 5; i++) {
 		plug(0, false);
 		plug(1, false);
@@ -128,9 +122,8 @@ static void reboots_of_the_other_host_are_no_fault(void **state)
 	assert_int_equal(changes, 0);
 }
 
-static void nor_are_its_stalls_between_two_samples(void **state)
+static void nor_are_its_stalls_between_two_samples(void **)
 {
-	(void)state;
 	for (int i = 0; i < 5; i++) {
 		samples[0].outages++;
 		samples[1].outages++;
@@ -140,9 +133,8 @@ static void nor_are_its_stalls_between_two_samples(void **state)
 	assert_int_equal(changes, 0);
 }
 
-static void its_absence_ends_no_fault(void **state)
+static void its_absence_ends_no_fault(void **)
 {
-	(void)state;
 	plug(1, false);
 	pass(20);
 	plug(0, false);

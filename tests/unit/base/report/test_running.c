@@ -27,7 +27,7 @@ static void add(const char *domain, time_t since, void *ctx)
 	vt_unprotected_add(ctx, domain);
 }
 
-static void only_living_domains_count(void **state)
+static void only_living_domains_count(void **)
 {
 	static const char *const files[] = {"web.pid",
 					    "web.xml",
@@ -39,7 +39,6 @@ static void only_living_domains_count(void **state)
 					    "dead.xml"};
 	struct vt_unprotected found = {.count = 0};
 	char text[VT_UNPROTECTED_TEXT];
-	(void)state;
 	for (size_t i = 0; i < sizeof files / sizeof files[0]; i++)
 		put_file(files[i], getpid());
 	put_file("dead.pid", 0x7ffffff0); /* above the kernel's limit */
@@ -47,12 +46,11 @@ static void only_living_domains_count(void **state)
 	assert_string_equal(vt_unprotected_text(&found, text), "Bob's &lt;, web");
 }
 
-static void names_that_do_not_fit_are_counted(void **state)
+static void names_that_do_not_fit_are_counted(void **)
 {
 	struct vt_unprotected sent = {.count = 0}, taken;
 	char text[VT_UNPROTECTED_TEXT];
 	struct vt_kv kv;
-	(void)state;
 	for (int i = 0; i < 200; i++)
 		vt_unprotected_add(&sent, "x");
 	vt_kv_init(&kv);
@@ -70,6 +68,6 @@ int main(void)
 	int failed = 1;
 	if (mkdtemp(dir))
 		failed = cmocka_run_group_tests(tests, NULL, NULL);
-	dir_remove_tree(dir, &(struct vt_fail){0});
+	dir_remove_tree(dir, &(struct vt_fail){});
 	return failed;
 }

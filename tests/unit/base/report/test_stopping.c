@@ -19,9 +19,8 @@
 
 static char dir[] = "/tmp/test_stopping.XXXXXX";
 
-static void time_left_follows_the_agent(void **state)
+static void time_left_follows_the_agent(void **)
 {
-	(void)state;
 	assert_int_equal(vt_stop_left_s_in(dir, "vm1"), -1);
 	int handle = vt_stop_begin_in(dir, "vm1", 864000);
 	assert_true(handle >= 0);
@@ -35,11 +34,10 @@ static void time_left_follows_the_agent(void **state)
 	assert_int_equal(vt_stop_left_s_in(dir, "vm1"), -1);
 }
 
-static void killed_agent_stops_nothing(void **state)
+static void killed_agent_stops_nothing(void **)
 {
 	int ready[2];
 	char byte;
-	(void)state;
 	assert_int_equal(pipe(ready), 0);
 	pid_t pid = fork();
 	assert_true(pid >= 0);
@@ -60,10 +58,9 @@ static void killed_agent_stops_nothing(void **state)
 	assert_int_equal(vt_stop_left_s_in(dir, "vm1"), -1);
 }
 
-static void only_an_agent_that_waits_is_hurried(void **state)
+static void only_an_agent_that_waits_is_hurried(void **)
 {
 	char why[VT_EXPEDITE_TEXT];
-	(void)state;
 	for (int stops = 0; stops < 2; stops++)
 		for (int round = 0; round < 2;
 		     round++) { /* the second finds the first one's file */
@@ -87,9 +84,8 @@ static void only_an_agent_that_waits_is_hurried(void **state)
 		}
 }
 
-static void only_names_of_units(void **state)
+static void only_names_of_units(void **)
 {
-	(void)state;
 	assert_int_equal(vt_stop_begin_in(dir, "../vm1", 1000), -EINVAL);
 	assert_int_equal(vt_stop_begin_in(dir, NULL, 1000), -EINVAL);
 	assert_int_equal(vt_stop_left_s_in(dir, ""), -1);

@@ -12,18 +12,16 @@
 
 static char path[] = "/tmp/vmtwin-test-story-XXXXXX";
 
-static int setup(void **state)
+static int setup(void **)
 {
 	int fd = mkstemp(path);
-	(void)state;
 	if (fd < 0)
 		return -1;
 	return close(fd);
 }
 
-static int teardown(void **state)
+static int teardown(void **)
 {
-	(void)state;
 	return unlink(path);
 }
 
@@ -44,17 +42,15 @@ static bool is_added(const char *text)
 	return after.st_size > before.st_size;
 }
 
-static void the_last_line_is_not_repeated(void **state)
+static void the_last_line_is_not_repeated(void **)
 {
-	(void)state;
 	begin_with("1970-01-01T00:01:00.000Z one\n1970-01-01T00:02:00.000Z two\n");
 	assert_false(is_added("two"));
 	assert_true(is_added("one"));
 }
 
-static void lines_after_a_power_cut_count(void **state)
+static void lines_after_a_power_cut_count(void **)
 {
-	(void)state;
 	begin_with("1970-01-01T00:01:00.000Z one\n1970-01-01T00:02:00.000Z tw");
 	assert_int_equal(truncate(path, 300), 0);
 	assert_true(is_added("three"));

@@ -14,9 +14,8 @@ static const struct vt_host_versions older = {.name = "host1",
 static const struct vt_host_versions newer = {.name = "host2",
 					      .versions = {"Debian 13", "3.0.0", "3.20.0"}};
 
-static void versions_are_read(void **state)
+static void versions_are_read(void **)
 {
-	(void)state;
 	struct vt_versions found =
 	    vt_versions_parse(DEBIAN_12, "Pacemaker 2.1.5 (Build: a3f44794f94)\n Supporting "
 					 "v3.16.1: agent-manpages\n");
@@ -28,10 +27,9 @@ static void versions_are_read(void **state)
 	assert_string_equal(vt_versions_parse("NAME=", "Supporting v").system, "");
 }
 
-static void what_a_peer_sends_is_made_harmless(void **state)
+static void what_a_peer_sends_is_made_harmless(void **)
 {
 	struct vt_kv kv;
-	(void)state;
 	vt_kv_init(&kv);
 	vt_versions_put(&newer.versions, &kv, "peer-");
 	vt_kv_add(&kv, "system", "a\033b%0200d", 0);
@@ -42,7 +40,7 @@ static void what_a_peer_sends_is_made_harmless(void **state)
 	assert_null(strchr(told.system, '\033'));
 }
 
-static void only_an_older_feature_set_is_refused(void **state)
+static void only_an_older_feature_set_is_refused(void **)
 {
 	static const struct {
 		struct vt_versions joiner, leader;
@@ -57,17 +55,15 @@ static void only_an_older_feature_set_is_refused(void **state)
 		     {{.feature_set = "3.19.6"}, {.feature_set = "3.19.6"}, false},
 		     {{.feature_set = ""}, {.feature_set = "3.20.0"}, false},
 		     {{.feature_set = "3.16.1"}, {.feature_set = "x"}, false}};
-	(void)state;
 	for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++)
 		assert_int_equal(vt_versions_refused(&cases[i].joiner, &cases[i].leader),
 				 cases[i].refused);
 }
 
-static void both_hosts_name_the_cost_and_the_cure(void **state)
+static void both_hosts_name_the_cost_and_the_cure(void **)
 {
 	char text[VT_VERSIONS_TEXT], on_peer[VT_VERSIONS_TEXT];
 	struct vt_host_versions host1 = older;
-	(void)state;
 	assert_true(vt_versions_compare(&host1, &newer, text));
 	assert_true(vt_versions_compare(&newer, &host1, on_peer));
 	assert_string_equal(text, on_peer);
@@ -88,18 +84,16 @@ static void both_hosts_name_the_cost_and_the_cure(void **state)
 	assert_non_null(strstr(text, "system: Debian 12 on host1, but Debian 13 on host2"));
 }
 
-static void equal_or_unknown_versions_are_no_news(void **state)
+static void equal_or_unknown_versions_are_no_news(void **)
 {
 	char text[VT_VERSIONS_TEXT];
-	(void)state;
 	assert_false(vt_versions_compare(&older, &older, text));
 	assert_false(
 	    vt_versions_compare(&older, &(struct vt_host_versions){.name = "host2"}, text));
 }
 
-static void a_package_names_its_release(void **state)
+static void a_package_names_its_release(void **)
 {
-	(void)state;
 	assert_false(vt_package_is_foreign("0.4.0+20270104.060450+deb12", DEBIAN_12));
 	assert_true(vt_package_is_foreign("0.4.0+20270104.060450+deb13", DEBIAN_12));
 	assert_true(vt_package_is_foreign("0.4.0+20270104.060450+deb13", TESTING));

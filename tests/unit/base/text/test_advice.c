@@ -7,9 +7,8 @@
 #include "base/text/advice.h"
 #include "base/text/text.h"
 
-static void names_stay_words(void **state)
+static void names_stay_words(void **)
 {
-	(void)state;
 	assert_string_equal(VT_SHELL("mv", "/a", VT_WORD("%s/old.%u", "/b c", 2u)),
 			    "mv /a '/b c/old.2'");
 	assert_string_equal(VT_SHELL("ls", "", "it's"), "ls '' 'it'\\''s'");
@@ -21,10 +20,9 @@ static void names_stay_words(void **state)
 			    "virsh net-start --network --a && virsh pool-start --pool --b");
 }
 
-static void a_command_is_whole_or_absent(void **state)
+static void a_command_is_whole_or_absent(void **)
 {
 	char out[12];
-	(void)state;
 	assert_string_equal(VT_SHELL_TO(out, sizeof out, "ls", "/srv/vm1"), "ls /srv/vm1");
 	assert_string_equal(VT_SHELL_TO(out, sizeof out, "ls", "/srv/vm10"), "");
 	assert_string_equal(VT_SHELL(VT_WORD("%0*d", VT_SHELL_MAX, 0), "x"), "");
@@ -40,9 +38,8 @@ static void a_command_is_whole_or_absent(void **state)
 	assert_string_equal(out, "`ls` ?B...");
 }
 
-static void nobody_is_sent_to_a_dead_host(void **state)
+static void nobody_is_sent_to_a_dead_host(void **)
 {
-	(void)state;
 	assert_string_equal(VT_ADVICE(.text = "off", .host = "a"), "off");
 	assert_string_equal(VT_ADVICE(.command = "ls"), "run `ls`");
 	assert_string_equal(VT_ADVICE("off", "ls", "a", false, "b"), "off; run `ls` on a");

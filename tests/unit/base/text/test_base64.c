@@ -17,13 +17,12 @@ static void converts(bool (*convert)(FILE *, FILE *), char *from, const char *to
 	assert_string_equal(made, to ? to : "");
 }
 
-static void like_the_program(void **state)
+static void like_the_program(void **)
 {
 	char bytes[] = "This is longer than the 57 bytes that go into one line of text\xff.";
 	char lines[] =
 	    "VGhpcyBpcyBsb25nZXIgdGhhbiB0aGUgNTcgYnl0ZXMgdGhhdCBnbyBpbnRvIG9uZSBsaW5lIG9m\n"
 	    "IHRleHT/Lg==\n";
-	(void)state;
 	converts(vt_base64_encode, bytes, lines);
 	converts(vt_base64_decode, lines, bytes);
 	converts(vt_base64_decode, (char[]){"YW\nJj\n\n"}, "abc");

@@ -7,18 +7,16 @@
 #define UUID "0c0f63f0-7f0e-4d4e-8a52-6a3d3d0f1a11"
 #define OTHER "6695eb01-f6a4-8304-79aa-97f2502e193f"
 
-static void a_known_uuid_is_used(void **state)
+static void a_known_uuid_is_used(void **)
 {
-	(void)state;
 	assert_string_equal(vt_domain(UUID, "vm1"), UUID);
 	assert_string_equal(vt_domain(UUID, "12"), UUID);
 	assert_string_equal(vt_domain(UUID, OTHER), UUID);
 	assert_string_equal(vt_domain("12", "vm1"), "vm1");
 }
 
-static void a_name_that_virsh_could_mistake_is_never_used(void **state)
+static void a_name_that_virsh_could_mistake_is_never_used(void **)
 {
-	(void)state;
 	static const char *const names[] =
 	    {"12", "007", "+12", " 12", "-0", OTHER, "6695EB01F6A4830479AA97F2502E193F----"};
 	for (size_t i = 0; i < sizeof names / sizeof *names; i++) {
@@ -29,9 +27,8 @@ static void a_name_that_virsh_could_mistake_is_never_used(void **state)
 	assert_string_equal(vt_domain(NULL, "my vm"), "my vm");
 }
 
-static int make_files(void **state)
+static int make_files(void **)
 {
-	(void)state;
 	scratch_make("printf '%s\\n' '<domstatus>' '  <uuid>" OTHER
 		     "</uuid>' '  <domain id=\"1\">' "
 		     "'    <name>12</name>' '    <uuid>" UUID "</uuid>' '    <uuid>" OTHER
@@ -39,9 +36,8 @@ static int make_files(void **state)
 	return 0;
 }
 
-static void the_uuid_is_that_of_the_domain_in_the_file(void **state)
+static void the_uuid_is_that_of_the_domain_in_the_file(void **)
 {
-	(void)state;
 	char uuid[VT_UUID_TEXT];
 	assert_string_equal(vt_domain_uuid_in(top, "12", uuid), UUID);
 	assert_string_equal(vt_domain_uuid_in(top, "./12", uuid), "");

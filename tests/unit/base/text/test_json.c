@@ -20,10 +20,9 @@ static void prints(struct json_object *document, const char *expected)
 	free(text);
 }
 
-static void members_keep_their_order(void **state)
+static void members_keep_their_order(void **)
 {
 	struct json_object *document = vt_json_begin();
-	(void)state;
 	vt_json_number(document, "z", UINT64_MAX);
 	vt_json_bool(vt_json_element(vt_json_array(document, "a")), "yes", true);
 	vt_json_null(vt_json_object(document, "m"), "none");
@@ -31,7 +30,7 @@ static void members_keep_their_order(void **state)
 			 "\"m\": { \"none\": null } }\n");
 }
 
-static void any_bytes_give_one_line_of_utf8(void **state)
+static void any_bytes_give_one_line_of_utf8(void **)
 {
 	static const char *const cases[][2] = {
 	    {"/a \"b\" \\", "/a \\\"b\\\" \\\\"},
@@ -43,7 +42,6 @@ static void any_bytes_give_one_line_of_utf8(void **state)
 	    {"\xed\xa0\x80", BAD BAD BAD}, /* a surrogate */
 	};
 	char expected[128];
-	(void)state;
 	for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
 		struct json_object *document = vt_json_begin();
 		vt_json_text(document, cases[i][0], cases[i][0]);

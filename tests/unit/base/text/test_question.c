@@ -23,9 +23,8 @@ static bool ask(enum vt_default_answer by_default)
 	return yes;
 }
 
-static void the_prompt_shows_the_default(void **state)
+static void the_prompt_shows_the_default(void **)
 {
-	(void)state;
 	type("\n\n");
 	assert_false(ask(VT_DEFAULT_NO));
 	assert_string_equal(printed, "Stop vm1? [y/N] ");
@@ -33,11 +32,10 @@ static void the_prompt_shows_the_default(void **state)
 	assert_string_equal(printed, "Stop vm1? [Y/n] ");
 }
 
-static void only_y_and_yes_mean_yes(void **state)
+static void only_y_and_yes_mean_yes(void **)
 {
 	static const char *const yes[] = {"y\n", "Y\n", "yes\n", "YeS\r\n", " yes \n", "y"};
 	static const char *const no[] = {"n\n", "no\n", "ye\n", "yes, but\n"};
-	(void)state;
 	for (size_t i = 0; i < sizeof yes / sizeof yes[0]; i++) {
 		type(yes[i]);
 		assert_true(ask(VT_DEFAULT_NO));
@@ -48,9 +46,8 @@ static void only_y_and_yes_mean_yes(void **state)
 	}
 }
 
-static void the_end_of_the_input_means_no(void **state)
+static void the_end_of_the_input_means_no(void **)
 {
-	(void)state;
 	type("");
 	assert_false(ask(VT_DEFAULT_YES));
 	assert_false(ask(VT_DEFAULT_NO));

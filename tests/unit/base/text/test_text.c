@@ -10,7 +10,7 @@
 #include "base/os/address.h"
 #include "base/text/text.h"
 
-static void test_text(void **state)
+static void test_text(void **)
 {
 	static const struct {
 		const char *text;
@@ -41,7 +41,6 @@ static void test_text(void **state)
 	    {"\xc3", VT_TEXT_NOT_UTF8, 0},
 	    {"\xc3(", VT_TEXT_NOT_UTF8, 0},
 	};
-	(void)state;
 	for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
 		size_t at = 0;
 		if (vt_text_find_invalid(cases[i].text, &at) != cases[i].is ||
@@ -54,10 +53,9 @@ static void test_text(void **state)
 	assert_int_equal(vt_text_bytes("\xe2\x82\xac!"), 3);
 }
 
-static void test_messages(void **state)
+static void test_messages(void **)
 {
-	struct vt_fail fail = {0};
-	(void)state;
+	struct vt_fail fail = {};
 	assert_int_equal(vt_text_check("a = b", "f", 1, &fail), 0);
 	assert_int_equal(vt_text_check("a = \xfc", "f", 7, &fail), -EINVAL);
 	assert_non_null(strstr(fail.text, "f:7: byte 0xfc is not UTF-8"));
@@ -68,7 +66,7 @@ static void test_messages(void **state)
 	    strstr(fail.text, "f:9: the line contains an invisible character (U+200B)"));
 }
 
-static void test_blanks(void **state)
+static void test_blanks(void **)
 {
 	static const struct {
 		const char *text;
@@ -77,26 +75,23 @@ static void test_blanks(void **state)
 	    {{" x", 1}, {"\t", 1}, {"\xc2\xa0x", 2}, {"\xe2\x80\xaf", 3}, {"\xe3\x80\x80", 3},
 	     {"", 0},	{"x ", 0}, {"\xc2", 0},	     {"\xa0", 0},	  {"\xe2\x80\x8b", 0},
 	     {"\n", 0}};
-	(void)state;
 	for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++)
 		assert_int_equal(vt_text_blank(cases[i].text), cases[i].bytes);
 	assert_true(vt_text_has_non_ascii_blank("My\xc2\xa0VM"));
 	assert_false(vt_text_has_non_ascii_blank("My B\xc3\xbcro\tVM"));
 }
 
-static void test_lookalikes(void **state)
+static void test_lookalikes(void **)
 {
 	static const char text[] = "a b\n<c\xc2\xa0 d>\n\xfc=\xe2\x80\x9c";
-	(void)state;
 	assert_null(vt_text_lookalike(text, 1));
 	assert_string_equal(vt_text_lookalike(text, 2), "a no-break space (U+00A0)");
 	assert_string_equal(vt_text_lookalike(text, 3), "a typographic quotation mark (U+201C)");
 	assert_null(vt_text_lookalike(text, 4));
 }
 
-static void test_same_address(void **state)
+static void test_same_address(void **)
 {
-	(void)state;
 	assert_true(vt_address_same("fd00::1", "fd00:0::1"));
 	assert_true(vt_address_same("FD00::1", "fd00:0:0:0:0:0:0:0001"));
 	assert_true(vt_address_same("::ffff:10.0.0.1", "10.0.0.1"));
@@ -111,7 +106,7 @@ static void test_same_address(void **state)
 	assert_false(vt_address_same("", ""));
 }
 
-static void test_address_faults(void **state)
+static void test_address_faults(void **)
 {
 	static const struct {
 		const char *text, *fault;
@@ -132,7 +127,6 @@ static void test_address_faults(void **state)
 	    {"fe80::1", "can't be reached as it is written"},
 	    {"::ffff:10.0.0.1", "as it is written"},
 	};
-	(void)state;
 	for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
 		const char *fault = vt_address_fault(cases[i].text);
 		if (!fault != !cases[i].fault || (fault && !strstr(fault, cases[i].fault)))
@@ -141,19 +135,17 @@ static void test_address_faults(void **state)
 }
 
 /* A name that clears the screen, and the same with a control character of Unicode. */
-static void test_plain(void **state)
+static void test_plain(void **)
 {
 	struct vt_fail fail;
-	(void)state;
 	vt_fail(&fail, -EINVAL, "%s is bad",
 		"a\x1b[2Jb\x7f\tc\xc2\x9b"
 		"d \xc3\xa4\nnext\xc2");
 	assert_string_equal(fail.text, "a?[2Jb?\tc??d \xc3\xa4\nnext\xc2 is bad");
 }
 
-static void test_names(void **state)
+static void test_names(void **)
 {
-	(void)state;
 	char *text = vt_with_names("the UNIT is out of date: run `vmtwin force-primary UNIT`, then "
 				   "`pcs resource ban vm1-UNITED HOST`",
 				   "vm1", "host2");

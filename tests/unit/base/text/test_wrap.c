@@ -15,23 +15,20 @@ static void wraps_as(const char *text, const char *expected)
 	assert_string_equal(printed, expected);
 }
 
-static void lines_end_between_words(void **state)
+static void lines_end_between_words(void **)
 {
-	(void)state;
 	wraps_as("one two six seven  and", " one two six\n   seven and\n");
 	wraps_as("", "\n");
 }
 
-static void a_command_stays_whole(void **state)
+static void a_command_stays_whole(void **)
 {
-	(void)state;
 	wraps_as("run `vmtwin lost host1`; now", " run\n   `vmtwin lost host1`;\n   now\n");
 	wraps_as("a stray ` is a word", " a stray `\n   is a word\n");
 }
 
-static void only_a_terminal_or_a_wish_has_a_width(void **state)
+static void only_a_terminal_or_a_wish_has_a_width(void **)
 {
-	(void)state;
 	FILE *file = tmpfile();
 	unsetenv("COLUMNS");
 	assert_int_equal(vt_wrap_columns(file), 0);

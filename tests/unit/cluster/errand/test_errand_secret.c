@@ -17,7 +17,7 @@ static char *make_key(char filler)
 	return path;
 }
 
-static void only_the_key_opens_it(void **state)
+static void only_the_key_opens_it(void **)
 {
 	size_t length;
 	g_autofree char *key = make_key('a');
@@ -26,7 +26,6 @@ static void only_the_key_opens_it(void **state)
 	g_autofree char *again = errand_encrypt(key, "hush-hush");
 	g_autofree char *plain = errand_decrypt(key, encrypted);
 	g_autofree guchar *bytes = g_base64_decode(encrypted, &length);
-	(void)state;
 	assert_string_equal(plain, "hush-hush");
 	assert_string_not_equal(encrypted, again);
 	assert_null(memmem(bytes, length, "hush", 4));

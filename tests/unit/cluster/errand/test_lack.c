@@ -4,7 +4,7 @@
 
 #include "cluster/errand/lack.h"
 
-static void each_kind_is_read(void **state)
+static void each_kind_is_read(void **)
 {
 	static const struct {
 		const char *line;
@@ -17,7 +17,6 @@ static void each_kind_is_read(void **state)
 	    {"net-vm: no bridge", {LACK_REASON, "net-vm: no bridge"}},
 	    {"twin", {LACK_REASON, "twin"}},
 	};
-	(void)state;
 	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
 		struct lack lack = lack_decode(cases[i].line);
 		assert_int_equal(lack.kind, cases[i].lack.kind);

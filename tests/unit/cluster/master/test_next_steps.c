@@ -18,10 +18,9 @@
 	"<primitive id=\"sql\" long-id=\"g:sql\" class=\"ocf\" provider=\"vmtwin\" type=\"" type \
 	"\"/>\n <attributes CRM_meta_unit=\"vm1\" unit=\"" unit "\"/>\n</rsc_op>\n"
 
-static void fencing_is_as_configured(void **state)
+static void fencing_is_as_configured(void **)
 {
 	struct master_next_fencing f;
-	(void)state;
 	assert_true(
 	    master_next_fences(GRAPH("60s") FENCING("CRM_meta_stonith_action=\"reboot\""), 2, &f));
 	assert_string_equal(f.node, "host2");
@@ -43,10 +42,9 @@ static void fencing_is_as_configured(void **state)
 	assert_int_equal(f.timeout_s, 60);
 }
 
-static void what_is_no_fencing(void **state)
+static void what_is_no_fencing(void **)
 {
 	struct master_next_fencing f;
-	(void)state;
 	assert_false(master_next_fences("", 0, &f));
 	assert_false(master_next_fences(GRAPH("60s") FENCING(""), 1, &f));
 	assert_false(
@@ -58,10 +56,9 @@ static void what_is_no_fencing(void **state)
 					2, &f));
 }
 
-static void a_vm_is_found_by_its_unit(void **state)
+static void a_vm_is_found_by_its_unit(void **)
 {
 	char id[MASTER_NEXT_ID];
-	(void)state;
 	assert_true(
 	    master_next_starts_vm(OP("start", "vm", "vm10") OP("start", "vm", "vm1"), "vm1", id));
 	assert_string_equal(id, "sql");
@@ -71,22 +68,20 @@ static void a_vm_is_found_by_its_unit(void **state)
 	assert_false(master_next_starts_vm("<action_set>", "vm1", id));
 }
 
-static void any_instance_may_have_failed(void **state)
+static void any_instance_may_have_failed(void **)
 {
 	const char *report = "<resource id=\"m\" role=\"Unpromoted\" failed=\"false\"/>"
 			     "<resource id=\"m\" role=\"Promoted\" failed=\"true\"/>"
 			     "<resource id=\"vm1\" role=\"Stopping\" failed=\"false\"/>"
 			     "<resource id=\"vm2\" role=\"Started\" failed=\"true\"/>";
-	(void)state;
 	assert_true(master_next_has_failed(report, "m"));
 	assert_false(master_next_has_failed(report, "vm1"));
 	assert_true(master_next_is_stopping(report, "vm1"));
 	assert_false(master_next_is_stopping(report, "vm2"));
 }
 
-static void a_node_that_joins(void **state)
+static void a_node_that_joins(void **)
 {
-	(void)state;
 	assert_true(master_next_node_joins(
 	    "<node id=\"1\" pending=\"false\"/><node id=\"2\" pending=\"true\"/>"));
 	assert_false(master_next_node_joins(

@@ -39,9 +39,8 @@ static struct pacemaker_shares shares(const char *node, const char *migrate, con
 		assert_int_equal(s.stop_s, stop);                \
 	} while (0)
 
-static void the_move_gets_what_the_stop_does_not_need(void **state)
+static void the_move_gets_what_the_stop_does_not_need(void **)
 {
-	(void)state;
 	ARE(6600, 600, "host2", "2h", "", 0);
 	ARE(600, 600, "host2", "1200s", "", 0);
 	ARE(150, 150, "host2", "300s", "", 0);
@@ -50,9 +49,8 @@ static void the_move_gets_what_the_stop_does_not_need(void **state)
 	assert_int_equal(pacemaker_share_out(&a, 0).stop_s, 900);
 }
 
-static void a_hosts_shutdown_limits_both(void **state)
+static void a_hosts_shutdown_limits_both(void **)
 {
-	(void)state;
 	ARE(900, 600, "host1", "2h", "", 0);
 	ARE(100, 340, "host1", "2h", "", 800);
 	ARE(0, 30, "host1", "2h", "", 5000);

@@ -25,9 +25,8 @@ static int run(const char *script, int limit_ms)
 	return pacemaker_run(&call, &why);
 }
 
-static void late_is_not_refused(void **state)
+static void late_is_not_refused(void **)
 {
-	(void)state;
 	assert_int_equal(run("exec sleep 600", 1), PACEMAKER_LATE);
 	assert_int_equal(run("exit 124", PACEMAKER_JOB_TIMEOUT_MS), PACEMAKER_LATE);
 	assert_int_equal(run("echo no such object >&2; exit 105", PACEMAKER_JOB_TIMEOUT_MS),
@@ -35,9 +34,8 @@ static void late_is_not_refused(void **state)
 	assert_string_equal(why.text, "sh has ended with exit code 105: no such object");
 }
 
-static void a_blocked_action_changes_no_place(void **state)
+static void a_blocked_action_changes_no_place(void **)
 {
-	(void)state;
 	assert_int_equal(forecast_parse(&plan, PLAN(MOVE "/>")), 0);
 	assert_true(forecast_runs_on(&plan.then, "vm1", "b"));
 	assert_int_equal(forecast_parse(&plan, PLAN(MOVE " blocked='true'/>")), 0);
@@ -46,9 +44,8 @@ static void a_blocked_action_changes_no_place(void **state)
 	assert_false(forecast_has(&plan, FORECAST_MOVE, "vm"));
 }
 
-static void a_part_of_a_plan_is_none(void **state)
+static void a_part_of_a_plan_is_none(void **)
 {
-	(void)state;
 	char *xml;
 	size_t size;
 	assert_int_equal(forecast_parse(&plan, PLAN("")), 0);
@@ -63,9 +60,8 @@ static void a_part_of_a_plan_is_none(void **state)
 	free(xml);
 }
 
-static void every_vm_and_mirror_may_fail_on_both_hosts(void **state)
+static void every_vm_and_mirror_may_fail_on_both_hosts(void **)
 {
-	(void)state;
 	static struct pacemaker_state crm;
 	char *xml;
 	size_t size;

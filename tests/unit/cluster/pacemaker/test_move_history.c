@@ -38,9 +38,8 @@ static bool has(const char *text)
 	return strstr(cib, text) != NULL;
 }
 
-static void a_finished_move_is_forgotten(void **state)
+static void a_finished_move_is_forgotten(void **)
 {
-	(void)state;
 	put_history(OP("migrate_to", 9, 0, 100) OP("stop", 10, 0, 101),
 		    OP("migrate_from", 5, 0, 101));
 	assert_true(pacemaker_forget_migrations("vm2", LIMIT_MS));
@@ -50,9 +49,8 @@ static void a_finished_move_is_forgotten(void **state)
 	assert_true(pacemaker_forget_migrations("vm1", LIMIT_MS));
 }
 
-static void an_unfinished_or_failed_departure_stays(void **state)
+static void an_unfinished_or_failed_departure_stays(void **)
 {
-	(void)state;
 	put_history(OP("start", 8, 0, 90) OP("migrate_to", 9, 0, 100),
 		    OP("migrate_from", 50, 0, 101));
 	assert_false(pacemaker_forget_migrations("vm1", LIMIT_MS));
@@ -62,10 +60,9 @@ static void an_unfinished_or_failed_departure_stays(void **state)
 	assert_true(has("migrate_to"));
 }
 
-static void a_failed_arrival_stays_if_the_clocks_date_it(void **state)
+static void a_failed_arrival_stays_if_the_clocks_date_it(void **)
 {
 	const char *restarted = OP("migrate_from", 5, 1, 101) OP("start", 7, 0, 105);
-	(void)state;
 	put_history(OP("migrate_to", 9, 0, 100) OP("stop", 10, 0, 102), restarted);
 	pacemaker_forget_migrations("vm1", LIMIT_MS);
 	assert_true(!has("migrate_to") && has("migrate_from"));

@@ -31,16 +31,14 @@ static bool is_in_standby(const char *configured, const char *transient)
 	return crm.node[1].standby;
 }
 
-static void nobody_has_asked(void **state)
+static void nobody_has_asked(void **)
 {
-	(void)state;
 	assert_false(is_in_standby("", ""));
 	assert_false(is_in_standby(STANDBY("off"), ""));
 }
 
-static void a_real_standby_outlasts_pacemaker(void **state)
+static void a_real_standby_outlasts_pacemaker(void **)
 {
-	(void)state;
 	assert_true(is_in_standby(STANDBY("on"), ""));
 	assert_true(is_in_standby(STANDBY("TRUE"), STANDBY("off")));
 	assert_true(is_in_standby(STANDBY("off"), STANDBY("on")));

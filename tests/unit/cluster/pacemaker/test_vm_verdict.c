@@ -88,9 +88,8 @@ static void is(const struct cluster *c, const char *word, enum vt_colour colour,
 #define OFF(...) (&(struct cluster){__VA_ARGS__})
 #define RUNS(host, ...) (&(struct cluster){.vm_on = (host), ##__VA_ARGS__})
 
-static void test_there(void **state)
+static void test_there(void **)
 {
-	(void)state;
 	is(RUNS("host1"), "running", VT_GREEN, "", "");
 	assert_string_equal(verdict.host, "host1");
 	is(OFF(.vm = "managed='true' pending='Starting'"), "starting", VT_ORANGE, "", "");
@@ -104,13 +103,12 @@ static void test_there(void **state)
 }
 
 /* As crm_mon shows an operation that is under way, or has just failed: the resource is active. */
-static void test_under_way(void **state)
+static void test_under_way(void **)
 {
 	static const char *const cases[][2] = {{"role='Starting'", "starting"},
 					       {"role='Stopping'", "stopping"},
 					       {"role='Started' failed='true'", "stopping"}};
 	char xml[512];
-	(void)state;
 	for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
 		snprintf(xml, sizeof xml,
 			 "<r><summary/><resources><resource id='vm1' "
@@ -125,9 +123,8 @@ static void test_under_way(void **state)
 	}
 }
 
-static void test_tied(void **state)
+static void test_tied(void **)
 {
-	(void)state;
 	judge(OFF(.devices = "<resource id='power' resource_agent='stonith:x'/><resource id='vip' "
 			     "managed='true' active='true'><node name='host2'/></resource>"));
 	pacemaker_parse_dependencies(crm, "<cib><configuration><resources><primitive id='vm1'/>"
@@ -142,9 +139,8 @@ static void test_tied(void **state)
 	assert_string_equal(verdict.cause.command, "vmtwin-config apply vm1");
 }
 
-static void test_paused(void **state)
+static void test_paused(void **)
 {
-	(void)state;
 	is(RUNS("host1", .failures =
 			     "<failure op_key='vm1_monitor_10000' node='host1' exitcode='190' "
 			     "exitreason='domain vm1 is paused by a user'/>"),
@@ -163,7 +159,7 @@ static void test_paused(void **state)
 #define BAD(when) MONITOR("190", when)
 
 /* The failure stays listed until a cleanup. */
-static void test_resumed(void **state)
+static void test_resumed(void **)
 {
 	static const char paused[] =
 	    "<failure op_key='vm1_monitor_10000' node='host1' exitcode='190' "
@@ -175,16 +171,14 @@ static void test_resumed(void **state)
 	static const char other_zone[] =
 	    BAD("2026-12-31 23:59:59 +01:00") GOOD("2027-01-01 00:00:09 +01:00");
 	static const char no_times[] = BAD("soon") GOOD("later");
-	(void)state;
 	is(RUNS("host1", .failures = paused, .history = later), "running", VT_ORANGE, "", "");
 	is(RUNS("host1", .failures = paused, .history = before), "running", VT_GREEN, "", "");
 	is(RUNS("host1", .failures = paused, .history = other_zone), "running", VT_GREEN, "", "");
 	is(RUNS("host1", .failures = paused, .history = no_times), "running", VT_ORANGE, "", "");
 }
 
-static void test_switched_off(void **state)
+static void test_switched_off(void **)
 {
-	(void)state;
 	is(OFF(.vm = "managed='true' target_role='Stopped'"), "off", VT_ORANGE, "vm1 is disabled",
 	   "vmtwin start vm1");
 	is(OFF(.clone = "managed='true' target_role='Stopped'", .promoted_on = ""), "off",
@@ -196,9 +190,8 @@ static void test_switched_off(void **state)
 	   "off", VT_ORANGE, "host1 is in standby, host2 is offline", "vmtwin unstandby host1");
 }
 
-static void test_kept_off(void **state)
+static void test_kept_off(void **)
 {
-	(void)state;
 	is(OFF(.dc = "present='true' with_quorum='false'"), "off", VT_RED, "no quorum",
 	   "corosync-quorumtool -s");
 	is(OFF(.dc = "present='false'"), "off", VT_RED, "is starting", "crm_mon -1");
@@ -225,9 +218,8 @@ static void test_kept_off(void **state)
 	"' exitcode='1' exitreason='no such image on " host "'/>"
 #define BAN(host) "<ban id='cli-ban-vm1-on-" host "' resource='vm1' node='" host "'/>"
 
-static void test_history(void **state)
+static void test_history(void **)
 {
-	(void)state;
 	is(OFF(.failures = FAILED("vm1", "host1") FAILED("vm1", "host2")), "off", VT_RED,
 	   "start of vm1 failed on host2: no such image on host2", "pcs resource cleanup vm1");
 	is(OFF(.failures = FAILED("vm1", "host1"), .host2 = "online='false'"), "off", VT_RED,
@@ -263,9 +255,8 @@ static void test_history(void **state)
 }
 
 /* It runs, and nobody would notice before its host is lost. */
-static void test_nowhere_else(void **state)
+static void test_nowhere_else(void **)
 {
-	(void)state;
 	is(RUNS("host1", .bans = BAN("host2")), "running", VT_GREEN, "keeps vm1 off host2",
 	   "pcs resource clear vm1");
 	is(RUNS("host2", .bans = BAN("host2")), "running", VT_GREEN, "", "");
@@ -288,9 +279,8 @@ static void test_nowhere_else(void **state)
 	">"
 
 /* Typing the command has to bring the VM back. */
-static void test_all_hosts(void **state)
+static void test_all_hosts(void **)
 {
-	(void)state;
 	is(OFF(.host1 = "online='true' standby='true'", .host2 = "online='true' standby='true'",
 	       .promoted_on = ""),
 	   "off", VT_ORANGE, "host1 is in standby, host2 is in standby",
@@ -305,9 +295,8 @@ static void test_all_hosts(void **state)
 	is(OFF(.bans = KEPT_OFF("host1")), "off", VT_RED, "no reason is known", "crm_mon -1rf");
 }
 
-static void test_threshold(void **state)
+static void test_threshold(void **)
 {
-	(void)state;
 	is(OFF(.failures = WAS_OFF("host1"), .host2 = "online='false'", .history = COUNT("3")),
 	   "off", VT_RED, "monitor of vm1 failed on host1: it was off", "pcs resource cleanup vm1");
 	/* started again after it: that isn't why it is off now */
@@ -316,12 +305,11 @@ static void test_threshold(void **state)
 	   "off", VT_RED, "has not promoted the mirror", "vmtwin explain vm1");
 }
 
-static void test_reason(void **state)
+static void test_reason(void **)
 {
 	static const char cut[] =
 	    "domain vm1 does not start: libvirt: Cannot access storage file "
 	    "'/var/lib/libvirt/images/vm1/vm1.qcow2' (as uid:64055, gid:64055)...";
-	(void)state;
 	is(OFF(.host2 = "online='false'",
 	       .failures = "<failure op_key='vm1_start_0' node='host1' exitcode='1' "
 			   "exitreason='domain vm1 does not start: libvirt: Cannot access storage "
@@ -334,10 +322,9 @@ static void test_reason(void **state)
 	   "off", VT_RED, "start of vm1 failed on host1: half done", "pcs resource cleanup vm1");
 }
 
-static void test_mirror(void **state)
+static void test_mirror(void **)
 {
 	struct vm_cause cause;
-	(void)state;
 	judge(OFF(.host2 = "online='true' standby='true'"));
 	vm_mirror_cause(crm, "vm1", "host2", &cause);
 	assert_string_equal(cause.command, "vmtwin unstandby host2");
@@ -348,9 +335,8 @@ static void test_mirror(void **state)
 	assert_string_equal(cause.command, "vmtwin protect vm2");
 }
 
-static void test_unknown(void **state)
+static void test_unknown(void **)
 {
-	(void)state;
 	assert_int_equal(pacemaker_parse(crm, ""), -EBADMSG);
 	assert_int_equal(pacemaker_parse(crm, "<pacemaker-result><status code='102' message='Not "
 					      "connected'/></pacemaker-result>"),
@@ -377,9 +363,8 @@ static const char *barred_from_host2(const struct cluster *c)
 	"' weight='-1000000' promoted-only='" of_role "'/>"
 
 /* A wrong yes costs the guest of a move by Pacemaker its life. */
-static void only_a_person_bars_a_destination(void **state)
+static void only_a_person_bars_a_destination(void **)
 {
-	(void)state;
 	assert_string_equal(barred_from_host2(
 				RUNS("host1", .host2 = "online='true' standby='true'")),
 			    "host2 is in standby");
@@ -403,9 +388,8 @@ static void only_a_person_bars_a_destination(void **state)
 		assert_string_equal(barred_from_host2(RUNS("host1", .bans = of_others[i])), "");
 }
 
-static void a_name_that_cannot_be_shown_leaves_a_command(void **state)
+static void a_name_that_cannot_be_shown_leaves_a_command(void **)
 {
-	(void)state;
 	is(OFF(.bans = BAN_OF("a\x7f", "vm1", "host1", "false")
 		   BAN_OF("b\x7f", "vm1", "host2", "false")),
 	   "off", VT_RED, "a constraint keeps vm1 off", "crm_mon -1rf");

@@ -10,11 +10,10 @@
 #include "commands/errands/errands.h"
 #include "cluster/errand/seal.h"
 
-static void a_seal_needs_the_key_and_binds_each_bit(void **state)
+static void a_seal_needs_the_key_and_binds_each_bit(void **)
 {
 	uint8_t key[ERRAND_KEY_BYTES] = {1}, other[ERRAND_KEY_BYTES] = {2};
 	uint8_t packet[8 + ERRAND_SEAL_BYTES] = "request";
-	(void)state;
 	assert_true(errand_seal(key, 1, packet, 8));
 	assert_true(errand_is_sealed(key, 1, packet, sizeof packet));
 	assert_false(errand_is_sealed(other, 1, packet, sizeof packet));
@@ -28,10 +27,9 @@ static void a_seal_needs_the_key_and_binds_each_bit(void **state)
 	}
 }
 
-static void a_ticket_counts_once(void **state)
+static void a_ticket_counts_once(void **)
 {
 	struct errand_tickets tickets = {.next = 0};
-	(void)state;
 	uint64_t first = errand_ticket_issue(&tickets), second = errand_ticket_issue(&tickets);
 	assert_false(errand_ticket_redeem(&tickets, 0));
 	assert_false(errand_ticket_redeem(&tickets, first + 1));
@@ -66,9 +64,8 @@ static bool is_refused(uint32_t sender, const char *what, const char *hosts, con
 	return code != EX_DONE && read && strstr(said, why);
 }
 
-static void only_the_pair_and_only_the_list(void **state)
+static void only_the_pair_and_only_the_list(void **)
 {
-	(void)state;
 	assert_true(is_refused(3, "try-create", "a b", "two hosts"));
 	assert_true(is_refused(2, "try-create", "b c", "two hosts"));
 	assert_false(is_refused(2, "try-create", "a b", "two hosts"));
@@ -98,10 +95,9 @@ static void add_unit(char path[PATH_BYTES], const char *name, const char *hosts)
 	fclose(file);
 }
 
-static void a_job_is_begun_only_for_the_pair_and_from_the_list(void **state)
+static void a_job_is_begun_only_for_the_pair_and_from_the_list(void **)
 {
 	char path[PATH_BYTES];
-	(void)state;
 	assert_true(is_refused(3, "begin", "shutdown\n--help", "two hosts"));
 	assert_true(is_begun(3, "protect\n--unit\nvm1\n--to\nc\n--\nvm1"));
 	add_unit(path, "vm1", "a b");
@@ -126,7 +122,7 @@ static void a_job_is_begun_only_for_the_pair_and_from_the_list(void **state)
 }
 
 /* The words are those that release 0.2.0 sends. */
-static void a_job_is_begun_only_for_the_hosts_of_its_unit(void **state)
+static void a_job_is_begun_only_for_the_hosts_of_its_unit(void **)
 {
 	static const char *const jobs[] = {
 	    "on\na\nforce-primary\nvm1\n--yes",
@@ -145,7 +141,6 @@ static void a_job_is_begun_only_for_the_hosts_of_its_unit(void **state)
 	    "protect\n--dry-run\n--unit\nvm1\n--to\nb\n--\nVM 1",
 	};
 	char with_b[PATH_BYTES], with_c[PATH_BYTES];
-	(void)state;
 	add_unit(with_b, "vm1", "a b");
 	add_unit(with_c, "vm2", "a c");
 	for (size_t i = 0; i < sizeof jobs / sizeof jobs[0]; i++) {
@@ -160,9 +155,8 @@ static void a_job_is_begun_only_for_the_hosts_of_its_unit(void **state)
 	unlink(with_c);
 }
 
-static void setup_is_answered_only_for_the_sites_hosts(void **state)
+static void setup_is_answered_only_for_the_sites_hosts(void **)
 {
-	(void)state;
 	snprintf(site_conf, sizeof site_conf, "%s/site", unit_dir);
 	assert_true(is_refused(2, "setup-boot", "", "has not run"));
 	FILE *file = fopen(site_conf, "we");

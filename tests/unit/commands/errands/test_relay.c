@@ -11,9 +11,8 @@
 #include "commands/errands/relay.h"
 #include "protocol/wire/errand.h"
 
-static void errors_come_with_the_exit_code(void **state)
+static void errors_come_with_the_exit_code(void **)
 {
-	(void)state;
 	static struct relays all;
 	const struct relay_request job = {
 	    .argv = {(char *)"/bin/sh", (char *)"-c",

@@ -15,7 +15,7 @@ static struct job_aim aim;
 static char why[VT_ADVICE_MAX];
 
 /* vm1 runs on h1, and is to go to h2. */
-static int all_is_well(void **state)
+static int all_is_well(void **)
 {
 	static const struct pacemaker_resource resources[] = {
 	    {.id = "vm1", .node = "h1", .kind = PACEMAKER_VM, .managed = true},
@@ -28,7 +28,6 @@ static int all_is_well(void **state)
 	    {.id = "vm10-mirror", .node = "h2", .kind = PACEMAKER_MIRROR, .promoted = true},
 	};
 	static struct vt_kv reply;
-	(void)state;
 	memset(&crm, 0, sizeof crm);
 	memcpy(crm.resource, resources, sizeof resources);
 	crm.resources = 4;
@@ -64,9 +63,8 @@ static void give_role(int host)
 	unit.host[!host].state = VT_MIRROR_SECOND;
 }
 
-static void test_needs_a_copy_in_service(void **state)
+static void test_needs_a_copy_in_service(void **)
 {
-	(void)state;
 	assert_goes();
 	to->uptodate = 0;
 	assert_stays("the copy on h2 is not up to date");
@@ -77,9 +75,8 @@ static void test_needs_a_copy_in_service(void **state)
 	assert_stays("pcs resource manage vm1-mirror");
 }
 
-static void test_readiness(void **state)
+static void test_readiness(void **)
 {
-	(void)state;
 	to->ready =
 	    (struct vt_ready){.state = VT_READY_DOUBT, .cause = VT_READY_HOST, .text = "lack"};
 	assert_goes();
@@ -91,9 +88,8 @@ static void test_readiness(void **state)
 	assert_stays("lack");
 }
 
-static void test_what_the_source_knows(void **state)
+static void test_what_the_source_knows(void **)
 {
-	(void)state;
 	from->users = "sleep has a file open";
 	assert_stays("on h1, sleep");
 	from->ready =
@@ -101,9 +97,8 @@ static void test_what_the_source_knows(void **state)
 	assert_stays("vdb");
 }
 
-static void test_a_paused_vm_moves_only_by_a_restart(void **state)
+static void test_a_paused_vm_moves_only_by_a_restart(void **)
 {
-	(void)state;
 	unit.vm.state = VT_VM_PAUSED;
 	unit.vm.text = "paused";
 	unit.vm.command = "virsh resume vm1";
@@ -123,9 +118,8 @@ static void test_a_paused_vm_moves_only_by_a_restart(void **state)
 	assert_stays("paused");
 }
 
-static void test_one_host_makes_the_views(void **state)
+static void test_one_host_makes_the_views(void **)
 {
-	(void)state;
 	assert_string_equal(job_view_host(&unit), "h2");
 	from->state = VT_MIRROR_SECOND;
 	assert_string_equal(job_view_host(&unit), "h1");
@@ -139,11 +133,10 @@ static void test_one_host_makes_the_views(void **state)
 	assert_null(job_view_host(&unit));
 }
 
-static void test_a_warning_is_no_answer(void **state)
+static void test_a_warning_is_no_answer(void **)
 {
 	static char said[JOB_OUTPUT_MAX];
 	struct job job = {.output = said};
-	(void)state;
 	assert_int_equal(job_read(&job, JOB_CALL_MS,
 				  ARGV("/bin/sh", "-c", "echo no polkit >&2; echo -")),
 			 0);
@@ -153,18 +146,16 @@ static void test_a_warning_is_no_answer(void **state)
 	assert_string_equal(said, "why\n");
 }
 
-static void test_killed_job_is_finished(void **state)
+static void test_killed_job_is_finished(void **)
 {
-	(void)state;
 	give_role(1);
 	assert_goes();
 	from->state = VT_MIRROR_ALONE;
 	assert_stays("not up to date");
 }
 
-static void test_pacemaker_follows(void **state)
+static void test_pacemaker_follows(void **)
 {
-	(void)state;
 	assert_outcome(JOB_PENDING);
 	give_role(1);
 	unit.vm.state = VT_VM_OFF;
@@ -180,9 +171,8 @@ static void test_pacemaker_follows(void **state)
 	assert_outcome(JOB_REACHED);
 }
 
-static void test_vm_returns(void **state)
+static void test_vm_returns(void **)
 {
-	(void)state;
 	give_role(1);
 	assert_outcome(JOB_PENDING);
 	give_role(0);
@@ -199,9 +189,8 @@ static void test_move_is_overruled(void **state)
 	assert_outcome(JOB_MISSED);
 }
 
-static void test_other_goals(void **state)
+static void test_other_goals(void **)
 {
-	(void)state;
 	aim.goal = JOB_GREEN;
 	assert_outcome(JOB_REACHED);
 	assert_int_equal(job_evaluate_goal(&aim, NULL, &crm), JOB_PENDING);
@@ -221,9 +210,8 @@ static void test_other_goals(void **state)
 	assert_outcome(JOB_REACHED);
 }
 
-static void test_company(void **state)
+static void test_company(void **)
 {
-	(void)state;
 	crm.dependency[crm.dependencies++] = (struct pacemaker_dependency){"vm1", "clone", true};
 	crm.dependency[crm.dependencies++] =
 	    (struct pacemaker_dependency){"vm1", "database", false};
@@ -232,10 +220,9 @@ static void test_company(void **state)
 	assert_true(job_is_colocated(&crm, "vm1", "clone"));
 }
 
-static void test_claims(void **state)
+static void test_claims(void **)
 {
 	char one[CLAIM_NAME_MAX], all[CLAIM_NAME_MAX];
-	(void)state;
 	claim_name(one, CLAIM_OF_COMMAND, "vm1", 1, "move vm1");
 	claim_name(all, CLAIM_OF_COMMAND, "", 2, "standby h1");
 	assert_string_equal(claim_conflicting_holder(one, CLAIM_OF_COMMAND, "vm1"), "move vm1");

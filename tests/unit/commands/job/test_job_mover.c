@@ -26,9 +26,8 @@ const struct status_unit *job_overview(struct status_overview *glance, const cha
 	return NULL;
 }
 
-bool job_await(struct job *job, struct job_waiting *w)
+bool job_await(struct job *, struct job_waiting *w)
 {
-	(void)job;
 	note("wait", w->unit);
 	return true;
 }
@@ -48,9 +47,8 @@ enum exit_code job_live_step(struct job *job, const char *step, const char *unit
 	return note(step, unit);
 }
 
-enum exit_code job_may_stop(struct job *job, const struct job_stop *stop)
+enum exit_code job_may_stop(struct job *, const struct job_stop *stop)
 {
-	(void)job;
 	return note("check", stop->unit);
 }
 
@@ -59,9 +57,8 @@ bool job_live_is_interrupted(void)
 	return false;
 }
 
-void gate_enter_move(struct job *job, const char *unit, const char *host)
+void gate_enter_move(struct job *job, const char *unit, [[maybe_unused]] const char *host)
 {
-	(void)host;
 	job->unit = unit;
 }
 
@@ -70,15 +67,13 @@ enum exit_code job_phase(struct job *job, enum vt_job_phase phase)
 	return note(vt_phases[phase].name, job->unit);
 }
 
-void job_end_record(struct job *job, enum exit_code code)
+void job_end_record(struct job *job, [[maybe_unused]] enum exit_code code)
 {
-	(void)code;
 	note("end", job->unit);
 }
 
-int pacemaker_run(const struct pacemaker_call *call, struct vt_fail *fail)
+int pacemaker_run(const struct pacemaker_call *call, struct vt_fail *)
 {
-	(void)fail;
 	note(call->argv[5], call->argv[2]);
 	return 0;
 }
@@ -97,16 +92,14 @@ static const char *steps_for(const char *vms)
 	return steps;
 }
 
-static void test_four_are_ahead_at_most(void **state)
+static void test_four_are_ahead_at_most(void **)
 {
-	(void)state;
 	assert_string_equal(steps_for("abcde"), "live a, live b, live c, live d, wait a, live e, "
 						"wait b, wait c, wait d, wait e");
 }
 
-static void test_none_is_ahead_during_a_shutdown(void **state)
+static void test_none_is_ahead_during_a_shutdown(void **)
 {
-	(void)state;
 	assert_string_equal(steps_for("axb"), "live a, check x, wait a, pulling x, --move x, wait "
 					      "x, --clear x, end x, live b, wait b");
 }

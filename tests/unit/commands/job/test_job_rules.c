@@ -9,9 +9,8 @@
 #define PROTECT(step, ...) \
 	assert_int_equal(protect_decide(&(struct protect_facts){__VA_ARGS__}), PROTECT_##step)
 
-static void protect_goes_on_where_it_was_interrupted(void **state)
+static void protect_goes_on_where_it_was_interrupted(void **)
 {
-	(void)state;
 	PROTECT(MAKE, .here = true);
 	PROTECT(COMPLETE, .here = true, .is_unit = true);
 	PROTECT(COMPLETE, .here = true, .is_unit = true, .cluster_has_vm = true);
@@ -25,9 +24,8 @@ static void protect_goes_on_where_it_was_interrupted(void **state)
 	assert_int_equal(protect_copy_decide(&(struct protect_copy_facts){__VA_ARGS__}), \
 			 COPY_##step)
 
-static void protect_keeps_a_copy_that_may_be_the_newest(void **state)
+static void protect_keeps_a_copy_that_may_be_the_newest(void **)
 {
-	(void)state;
 	COPY(REMOVE, .exists = true);
 	COPY(ASK, .exists = true, .switching = true);
 	COPY(DEFINE, .exists = true, .in_use = true);
@@ -37,9 +35,8 @@ static void protect_keeps_a_copy_that_may_be_the_newest(void **state)
 	COPY(GO_ON, .exists = true, .switching = true, .being_made = true);
 }
 
-static void protect_runs_where_the_data_is(void **state)
+static void protect_runs_where_the_data_is(void **)
 {
-	(void)state;
 	PROTECT(RELAY, .is_unit = false);
 	PROTECT(RELAY, .is_unit = true);
 	PROTECT(MAKE, .asked = true, .here = true);
@@ -74,9 +71,8 @@ static void expect_keeper(struct unit_history a, struct unit_history b,
 #define OUTSIDE(standing, eras) copy_of(UNIT_FILES_OUTSIDE, standing, eras)
 #define NOTHING copy_of(UNIT_HAS_NO_FILES, 0, "")
 
-static void unprotect_never_drops_the_newest_or_the_only_copy(void **state)
+static void unprotect_never_drops_the_newest_or_the_only_copy(void **)
 {
-	(void)state;
 	expect_keeper(STORED(CORE_SOLO, "0"), NOTHING, KEEPER_HERE);
 	expect_keeper(OUTSIDE(0, ""), NOTHING, KEEPER_NOBODY);
 	expect_keeper(OUTSIDE(0, ""), STORED(CORE_OUTDATED, "0p"), KEEPER_HERE);
@@ -86,9 +82,8 @@ static void unprotect_never_drops_the_newest_or_the_only_copy(void **state)
 	expect_keeper(STORED(CORE_SOLO, "0p0"), STORED(CORE_SOLO, "0p1"), KEEPER_FORK);
 }
 
-static void unprotect_keeps_no_copy_that_is_behind(void **state)
+static void unprotect_keeps_no_copy_that_is_behind(void **)
 {
-	(void)state;
 	expect_keeper(STORED(CORE_PAIRED, "0p"), STORED(CORE_SOLO, "0p1"), KEEPER_THERE);
 	expect_keeper(STORED(CORE_PAIRED, "0p"), OUTSIDE(CORE_SOLO, "0p1"), KEEPER_THERE);
 	expect_keeper(STORED(CORE_PAIRED, "0p"), STORED(CORE_PAIRED, "0p1p"), KEEPER_THERE);
@@ -103,12 +98,11 @@ static bool only_vm1(const char *unit)
 	return strcmp(unit, "vm1") == 0;
 }
 
-static void set_finds_what_takes_a_vm_down(void **state)
+static void set_finds_what_takes_a_vm_down(void **)
 {
 	static struct forecast plan;
 	const enum forecast_verb down[] = {FORECAST_STOP, FORECAST_RESTART, FORECAST_MOVE,
 					   FORECAST_MIGRATE};
-	(void)state;
 	assert_null(set_find_interruption(NULL, only_vm1));
 	plan.action[0] = (struct forecast_action){.verb = FORECAST_START, .subject = "vm1-ping:0"};
 	plan.action[1] = (struct forecast_action){.verb = FORECAST_MIGRATE, .subject = "vm1"};
@@ -127,10 +121,9 @@ static void set_finds_what_takes_a_vm_down(void **state)
 	assert_ptr_equal(set_find_interruption(&plan, only_vm1), &plan.action[2]);
 }
 
-static void add_disk_knows_its_empty_image(void **state)
+static void add_disk_knows_its_empty_image(void **)
 {
 	const struct vt_unitconf conf = {.name = "vm1", .directory = "/srv/vm1"};
-	(void)state;
 	assert_true(add_disk_is_untouched(196624, 1024));
 	assert_true(add_disk_is_untouched(1245184, 64 << 20));
 	assert_false(add_disk_is_untouched(393216, 1024)); /* one cluster of data */
@@ -152,9 +145,8 @@ static const struct import_disk overlay =
 static const struct import_disk linked =
     DISK(.source = "/unit/a", .outside_below = true, .has_backing = true);
 
-static void import_refuses_what_is_unclear(void **state)
+static void import_refuses_what_is_unclear(void **)
 {
-	(void)state;
 	assert_int_equal(import_decide(&none, &none).verdict, IMPORT_NO_DISK);
 	assert_int_equal(import_decide(&cd, &cd).verdict, IMPORT_NOT_LASTING);
 	assert_int_equal(import_decide(&overlay, &outside).verdict, IMPORT_AMBIGUOUS);
@@ -162,9 +154,8 @@ static void import_refuses_what_is_unclear(void **state)
 	assert_int_equal(import_decide(&none, &outside).verdict, IMPORT_POSSIBLE);
 }
 
-static void import_leaves_nothing_outside(void **state)
+static void import_leaves_nothing_outside(void **)
 {
-	(void)state;
 	assert_false(import_decide(&inside, &inside).copies);
 	assert_true(import_decide(&linked, &linked).copies);
 	assert_false(import_decide(&linked, &linked).shallow);
@@ -177,9 +168,8 @@ static void import_leaves_nothing_outside(void **state)
 	assert_int_equal(import_decide(&inside, &outside).verdict, IMPORT_POSSIBLE);
 }
 
-static void only_a_restart_needs_an_answer(void **state)
+static void only_a_restart_needs_an_answer(void **)
 {
-	(void)state;
 	assert_false(stop_is_refused(0, true));
 	assert_true(stop_is_refused(VT_READY_EXIT_NO, false));
 	assert_true(stop_is_refused(VT_READY_EXIT_UNKNOWN, true));

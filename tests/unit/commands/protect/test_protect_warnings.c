@@ -4,12 +4,11 @@
 
 #include "commands/protect/warnings.h"
 
-static void a_repetition_is_short(void **state)
+static void a_repetition_is_short(void **)
 {
 	static struct protect_warnings all;
 	char printed[512] = "";
 	FILE *out = fmemopen(printed, sizeof printed - 1, "w");
-	(void)state;
 	protect_warn(&all, out, "h2", "a", "a has NAT, and that is bad; edit a");
 	protect_warn(&all, out, "h1", "a", "a has NAT, and that is bad; edit a");
 	protect_warn(&all, out, "h2", "b", "b has NAT, and that is bad; edit b");

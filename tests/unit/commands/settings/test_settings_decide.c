@@ -9,9 +9,8 @@ static enum settings_step of_different(enum settings_state own, enum settings_st
 	return settings_decide(own, theirs, SETTINGS_DIFFERENT);
 }
 
-static void a_change_spreads_and_two_are_a_conflict(void **state)
+static void a_change_spreads_and_two_are_a_conflict(void **)
 {
-	(void)state;
 	assert_int_equal(of_different(SETTINGS_BLANK, SETTINGS_SETTLED), SETTINGS_TAKE);
 	assert_int_equal(of_different(SETTINGS_SETTLED, SETTINGS_EDITED), SETTINGS_TAKE);
 	assert_int_equal(of_different(SETTINGS_EDITED, SETTINGS_CHOSEN), SETTINGS_TAKE);
@@ -23,14 +22,13 @@ static void a_change_spreads_and_two_are_a_conflict(void **state)
 			 SETTINGS_AGREE);
 }
 
-static void the_hosts_come_to_the_same_end(void **state)
+static void the_hosts_come_to_the_same_end(void **)
 {
 	static const enum settings_step mirrored[] = {[SETTINGS_GIVE] = SETTINGS_TAKE,
 						      [SETTINGS_TAKE] = SETTINGS_GIVE,
 						      [SETTINGS_KEEP] = SETTINGS_KEEP,
 						      [SETTINGS_AGREE] = SETTINGS_AGREE,
 						      [SETTINGS_CONFLICT] = SETTINGS_CONFLICT};
-	(void)state;
 	for (enum settings_state a = 0; a < SETTINGS_STATES; a++)
 		for (enum settings_state b = 0; b < SETTINGS_STATES; b++)
 			for (enum settings_likeness like = 0; like <= SETTINGS_SAME_TEXT; like++)
@@ -38,9 +36,8 @@ static void the_hosts_come_to_the_same_end(void **state)
 						 mirrored[settings_decide(a, b, like)]);
 }
 
-static void a_file_with_an_error_is_neither_given_nor_replaced(void **state)
+static void a_file_with_an_error_is_neither_given_nor_replaced(void **)
 {
-	(void)state;
 	for (enum settings_state other = 0; other < SETTINGS_CHOSEN; other++) {
 		assert_int_equal(of_different(SETTINGS_BROKEN, other), SETTINGS_KEEP);
 		assert_int_equal(of_different(other, SETTINGS_BROKEN), SETTINGS_KEEP);
@@ -48,9 +45,8 @@ static void a_file_with_an_error_is_neither_given_nor_replaced(void **state)
 	assert_int_equal(of_different(SETTINGS_BROKEN, SETTINGS_CHOSEN), SETTINGS_TAKE);
 }
 
-static void an_address_and_its_password_stay_together(void **state)
+static void an_address_and_its_password_stay_together(void **)
 {
-	(void)state;
 	assert_int_equal(settings_decide_beside(SETTINGS_TAKE, SETTINGS_AGREE), SETTINGS_TAKE);
 	assert_int_equal(settings_decide_beside(SETTINGS_TAKE, SETTINGS_TAKE), SETTINGS_TAKE);
 	assert_int_equal(settings_decide_beside(SETTINGS_TAKE, SETTINGS_KEEP), SETTINGS_KEEP);

@@ -14,9 +14,8 @@
 static const char *used, *connected; /* the worker's answer; NULL: there is no worker */
 static uint64_t now_us = 1;	     /* time passes only while the command waits */
 
-int clock_gettime(clockid_t clock, struct timespec *now)
+int clock_gettime([[maybe_unused]] clockid_t clock, struct timespec *now)
 {
-	(void)clock;
 	*now = (struct timespec){.tv_sec = (time_t)(now_us / 1000000),
 				 .tv_nsec = (long)(now_us % 1000000) * 1000};
 	return 0;
@@ -72,9 +71,8 @@ static void expect_said(const char *mode, const char *words, const char *not_the
 		fail_msg("it says: %s", text);
 }
 
-static void other_host(void **state)
+static void other_host(void **)
 {
-	(void)state;
 	used = "semi", connected = "1"; /* both files name it */
 	expect_said("semi", "works in mode semi from now on", "host2");
 	used = "sync";
@@ -84,10 +82,9 @@ static void other_host(void **state)
 }
 
 /* The other host has to receive everything before it ends. */
-static void async_ends_late(void **state)
+static void async_ends_late(void **)
 {
 	uint64_t began_us = now_us;
-	(void)state;
 	used = "async", connected = "1";
 	expect_said("async", "works in mode async from now on", "host2");
 	assert_int_equal(now_us, began_us);
@@ -97,9 +94,8 @@ static void async_ends_late(void **state)
 	expect_said("async", "run `vmtwin mode vm1 async` on host2 too", "received everything");
 }
 
-static void no_worker_to_ask(void **state)
+static void no_worker_to_ask(void **)
 {
-	(void)state;
 	used = NULL;
 	expect_said("semi", "does not run here. Run the same command on the", "works in mode");
 }

@@ -18,7 +18,7 @@
 /* home: for mkdtemp. Without a ring of the caller's, it gets one, and that many buffers. */
 static inline int path_begin(struct data_path *path, char *home, uint32_t buffers)
 {
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	if (!path->ring && ring_open(&path->ring, 64) < 0)
 		return -1;
 	if (!path->pool)

@@ -35,11 +35,10 @@ static inline struct store_inode *make(const char *name, mode_t mode)
 	return made;
 }
 
-static inline int setup(void **state)
+static inline int setup(void **)
 {
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	struct changes *changes;
-	(void)state;
 	path = (struct data_path){.policy = PATH_SOLO};
 	strcpy(home + sizeof home - 7, "XXXXXX");
 	if (!mkdtemp(home))
@@ -57,10 +56,9 @@ static inline int setup(void **state)
 	return 0;
 }
 
-static inline int teardown(void **state)
+static inline int teardown(void **)
 {
 	char command[128];
-	(void)state;
 	changes_close(&path, false);
 	store_unref(file);
 	while (store_dirty_first(path.store, false))
@@ -75,9 +73,8 @@ static inline int teardown(void **state)
 	return system(command);
 }
 
-static inline void start(struct path_op *op)
+static inline void start(struct path_op *)
 {
-	(void)op;
 	started++;
 }
 

@@ -175,9 +175,8 @@ static int at(const struct side *s, const char *file, uint64_t grain)
 	return n == 1 ? byte : -1;
 }
 
-static int setup(void **state)
+static int setup(void **)
 {
-	(void)state;
 	pair_init(&pair, false);
 	pair.cc.timeout_ms = pair.lc.timeout_ms = 60000; /* nothing is lost here */
 	pair_open(&pair);
@@ -199,9 +198,8 @@ static void close_side(struct side *s)
 	assert_int_equal(dir_remove_tree(s->store, NULL), 0);
 }
 
-static int teardown(void **state)
+static int teardown(void **)
 {
-	(void)state;
 	end_streams();
 	close_side(&a);
 	close_side(&b);

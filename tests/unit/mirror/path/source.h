@@ -26,31 +26,27 @@ static struct store_inode *file, *none;
 static unsigned answers;
 
 /* What the guest hears: instead of libfuse's. */
-int fuse_reply_write(fuse_req_t req, size_t count)
+int fuse_reply_write([[maybe_unused]] fuse_req_t req, size_t count)
 {
-	(void)req;
 	assert_int_equal(count, SIZE);
 	answers++;
 	return 0;
 }
 
-int fuse_reply_err(fuse_req_t req, int err)
+int fuse_reply_err([[maybe_unused]] fuse_req_t req, int err)
 {
-	(void)req;
 	assert_int_equal(err, 0);
 	answers++;
 	return 0;
 }
 
-static inline void ignore(struct ring_timer *t)
+static inline void ignore(struct ring_timer *)
 {
-	(void)t;
 }
 
-static inline int setup(void **state)
+static inline int setup(void **)
 {
 	struct metaop_op op = {.kind = METAOP_CREATE, .mode = S_IFREG | 0600, .name = "disk"};
-	(void)state;
 	path.link = &link_up;
 	if (path_begin(&path, home, BLOCKS) < 0 ||
 	    store_exec(path.store, &op, store_root(path.store), NULL, NULL, &file) < 0)
@@ -62,11 +58,10 @@ static inline int setup(void **state)
 	return store_exec(path.store, &op, NULL, NULL, file, &none);
 }
 
-static inline int teardown(void **state)
+static inline int teardown(void **)
 {
 	struct metaop_op op = {.kind = METAOP_UNLINK, .name = "disk"};
 	struct store_inode *gone;
-	(void)state;
 	path.closing = true;
 	data_path_end_stream(&path);
 	store_clean(file);
@@ -85,9 +80,8 @@ static inline void run_until(const uint32_t *count, uint32_t value)
 }
 
 /* A pair in sync whose link is away for a moment: nothing is confirmed, frames are kept. */
-static inline int source(void **state)
+static inline int source(void **)
 {
-	(void)state;
 	data_path_end_stream(&path);
 	data_path_turn_stream(&path);
 	path.role = STREAM_SOURCE;
@@ -104,10 +98,9 @@ static inline int source(void **state)
 }
 
 /* The other host is given up: what it lacks is for a resync. Nothing is left of it here. */
-static inline int alone(void **state)
+static inline int alone(void **)
 {
 	struct path_ahead ahead;
-	(void)state;
 	data_path_end_stream(&path);
 	path_set_policy(&path, PATH_SOLO);
 	run_until(&path.guest_count, 0);

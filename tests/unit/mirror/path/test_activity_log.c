@@ -26,7 +26,7 @@ static struct activity_log *log_of_path(void)
 static uint64_t id_on_disk, base_on_disk;
 static bool on_disk(const struct store_inode *inode, uint64_t start_at, uint64_t end_at)
 {
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	uint64_t place;
 	struct store_activity *log = store_activity_new();
 	assert_int_equal(store_place_of(data, &place), 0);
@@ -105,9 +105,8 @@ static struct path_op *write_at(uint64_t offset)
 	return op;
 }
 
-static void a_write_waits_for_its_region(void **state)
+static void a_write_waits_for_its_region(void **)
 {
-	(void)state;
 	begin_era();
 	assert_false(on_disk(file, 0, 1));
 	assert_true(base_on_disk == SINCE + 1 && id_on_disk == activity_id_of(SINCE + 1));
@@ -123,10 +122,9 @@ static void a_write_waits_for_its_region(void **state)
 }
 
 /* Its data may still be on the way when the flush before the new log is over. */
-static void what_is_under_way_is_named_from_the_beginning(void **state)
+static void what_is_under_way_is_named_from_the_beginning(void **)
 {
 	bool done = false;
-	(void)state;
 	struct path_op *op = write_at(7 * REGION);
 	assert_int_equal(started, 1);
 	changes_begin_with_activity_log(&path, SINCE + 1, is_done, &done);
@@ -142,9 +140,8 @@ static void what_is_under_way_is_named_from_the_beginning(void **state)
 	end(next);
 }
 
-static void names_and_sizes_name_whole_files(void **state)
+static void names_and_sizes_name_whole_files(void **)
 {
-	(void)state;
 	begin_era();
 	struct path_op *op =
 	    new_meta((struct metaop_op){.kind = METAOP_RENAME, .name = "disk", .name2 = "other"},
@@ -208,9 +205,8 @@ static bool has_data(void)
 	return byte;
 }
 
-static void the_target_names_before_it_writes(void **state)
+static void the_target_names_before_it_writes(void **)
 {
-	(void)state;
 	as(STREAM_TARGET);
 	begin_era();
 	receive(FRAME_WRITE, 1, 0, 4096);
@@ -224,7 +220,7 @@ static void the_target_names_before_it_writes(void **state)
 	assert_true(has_data());
 }
 
-static void the_target_names_a_new_file_before_it_answers(void **state)
+static void the_target_names_a_new_file_before_it_answers(void **)
 {
 	uint8_t bytes[METAOP_OP_MAX];
 	struct vt_wbuf w;
@@ -232,7 +228,6 @@ static void the_target_names_a_new_file_before_it_answers(void **state)
 			       .mode = S_IFREG | 0600,
 			       .name = "new",
 			       .file = 9};
-	(void)state;
 	as(STREAM_TARGET);
 	store_set_id(store_root(path.store), 1);
 	op.parent = 1;
@@ -283,9 +278,8 @@ static struct path_op *long_log(void)
 	return op;
 }
 
-static void a_checkpoint_of_the_source(void **state)
+static void a_checkpoint_of_the_source(void **)
 {
-	(void)state;
 	struct path_op *op = long_log();
 	store_map_add(path.changes->map, file->ino, 30 * REGION,
 		      31 * REGION); /* the peer refused it */
@@ -312,9 +306,8 @@ static void a_checkpoint_of_the_source(void **state)
 }
 
 /* The stream ends before the last answer: perhaps the other host has the new id, perhaps not. */
-static void an_interrupted_checkpoint_keeps_the_log(void **state)
+static void an_interrupted_checkpoint_keeps_the_log(void **)
 {
-	(void)state;
 	for (unsigned at = 0; at < 3; at++) {
 		struct path_op *op = long_log();
 		if (at > 0)
@@ -339,9 +332,8 @@ static void an_interrupted_checkpoint_keeps_the_log(void **state)
 }
 
 /* The kernel reports a lost write once: to the guest's fsync, not to the checkpoint's flush. */
-static void a_checkpoint_is_none_if_the_disk_has_failed(void **state)
+static void a_checkpoint_is_none_if_the_disk_has_failed(void **)
 {
-	(void)state;
 	struct path_op *op = long_log();
 	answer(1, 0);
 	step_until_sent(3);
@@ -353,9 +345,8 @@ static void a_checkpoint_is_none_if_the_disk_has_failed(void **state)
 	end(op);
 }
 
-static void a_checkpoint_that_the_peer_refuses_ends_the_log(void **state)
+static void a_checkpoint_that_the_peer_refuses_ends_the_log(void **)
 {
-	(void)state;
 	struct path_op *op = long_log();
 	answer(1, 0);
 	step_until_sent(3);
@@ -368,10 +359,9 @@ static void a_checkpoint_that_the_peer_refuses_ends_the_log(void **state)
 	end(next);
 }
 
-static void a_checkpoint_of_the_target(void **state)
+static void a_checkpoint_of_the_target(void **)
 {
 	const uint64_t id = 4096;
-	(void)state;
 	as(STREAM_TARGET);
 	begin_era();
 	receive(FRAME_WRITE, 1, 0, 4096);
@@ -397,9 +387,8 @@ static void a_checkpoint_of_the_target(void **state)
 
 /* ---- no log, and what becomes of one ---- */
 
-static void without_space_the_pair_goes_on(void **state)
+static void without_space_the_pair_goes_on(void **)
 {
-	(void)state;
 	signal(SIGXFSZ, SIG_IGN);
 	assert_int_equal(setrlimit(RLIMIT_FSIZE, &(struct rlimit){100000, RLIM_INFINITY}), 0);
 	begin_era();
@@ -416,7 +405,7 @@ static void without_space_the_pair_goes_on(void **state)
 static bool starts_with(enum core_standing standing, uint64_t base, uint64_t *from, uint64_t *to)
 {
 	const struct core_durable durable = {.standing = standing, .map_base = base};
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	struct changes *again;
 	struct data_path other = {.store = path.store};
 	int rc = changes_open(&again, meta, data, &durable, &fail);
@@ -430,10 +419,9 @@ static bool starts_with(enum core_standing standing, uint64_t base, uint64_t *fr
 	return rc == 0;
 }
 
-static void after_a_crash_the_log_is_the_map(void **state)
+static void after_a_crash_the_log_is_the_map(void **)
 {
 	uint64_t from, to;
-	(void)state;
 	begin_era();
 	struct path_op *op = write_at(5 * REGION);
 	until_written();
@@ -454,10 +442,9 @@ static bool map_names(uint64_t start_at)
 }
 
 /* The peer says: its log's id, and whether its map was made from the log. */
-static void a_resync_adds_the_log_if_a_map_needs_it(void **state)
+static void a_resync_adds_the_log_if_a_map_needs_it(void **)
 {
 	const uint64_t id = activity_id_of(SINCE + 1);
-	(void)state;
 	begin_era();
 	struct path_op *op = write_at(5 * REGION);
 	until_written();

@@ -8,11 +8,10 @@
 
 /* ---- the source ----------------------------------------------------------------------------- */
 
-static void told_when_done_here(void **state)
+static void told_when_done_here(void **)
 {
 	unsigned before = pool_free_count(path.pool);
 	struct path_ahead ahead;
-	(void)state;
 	guest_write(0, 'a');
 	guest_write(1, 'b');
 	settle();
@@ -32,9 +31,8 @@ static void told_when_done_here(void **state)
 	assert_int_equal(ahead.writes + ahead.bytes, 0);
 }
 
-static void in_mode_flush_only_writes_of_disks_are_told(void **state)
+static void in_mode_flush_only_writes_of_disks_are_told(void **)
 {
-	(void)state;
 	path_set_ahead(&path, VT_FLUSH);
 	write_to(true, 0, 'a');
 	path_guest_submit(guest(FRAME_FLUSH));
@@ -49,12 +47,11 @@ static void in_mode_flush_only_writes_of_disks_are_told(void **state)
 	assert_int_equal(answers, 3);
 }
 
-static void a_flush_does_not_cover_what_the_peer_refused(void **state)
+static void a_flush_does_not_cover_what_the_peer_refused(void **)
 {
 	struct path_op *hole = guest(FRAME_ZERO);
 	uint8_t acks[24];
 	struct vt_wbuf w;
-	(void)state;
 	path_set_ahead(&path, VT_FLUSH);
 	hole->of_disk = true;
 	hole->length = SIZE;
@@ -72,9 +69,8 @@ static void a_flush_does_not_cover_what_the_peer_refused(void **state)
 }
 
 /* Who waits is answered as soon as there is room, not only when it is confirmed itself. */
-static void bytes_are_bounded(void **state)
+static void bytes_are_bounded(void **)
 {
-	(void)state;
 	for (unsigned i = 0; i < 5; i++) {
 		guest_write(i, 'c');
 		settle(); /* in this order */
@@ -86,9 +82,8 @@ static void bytes_are_bounded(void **state)
 	assert_int_equal(answers, 5);
 }
 
-static void time_is_bounded(void **state)
+static void time_is_bounded(void **)
 {
-	(void)state;
 	path_limit_ahead(&path, ROOM, 0);
 	guest_write(0, 'd');
 	settle();
@@ -100,9 +95,8 @@ static void time_is_bounded(void **state)
 }
 
 /* The lease has ended while nobody looked: the other host may go on alone. */
-static void trust_is_bounded(void **state)
+static void trust_is_bounded(void **)
 {
-	(void)state;
 	path_trust_ahead(&path, vt_boottime_ns());
 	guest_write(0, 's');
 	settle();
@@ -125,12 +119,11 @@ static bool late(void)
 }
 
 /* What lies behind a burst on a slow link, also what the guest waits for. */
-static void late_from_its_turn_on(void **state)
+static void late_from_its_turn_on(void **)
 {
 	const struct metaop_op mode = {.kind = METAOP_SETATTR,
 				       .flags = METAOP_SET_MODE,
 				       .mode = 0600};
-	(void)state;
 	guest_write(0, 't');
 	guest_write(1, 'u');
 	settle();
@@ -146,10 +139,9 @@ static void late_from_its_turn_on(void **state)
 	assert_true(late());
 }
 
-static void flush_is_durable_here(void **state)
+static void flush_is_durable_here(void **)
 {
 	struct path_ahead ahead;
-	(void)state;
 	guest_write(0, 'f');
 	settle();
 	path_guest_submit(guest(FRAME_FLUSH));
@@ -164,9 +156,8 @@ static void flush_is_durable_here(void **state)
 }
 
 /* Both disks may be full: what they refuse alike costs no resync. */
-static void full_disks_wait(void **state)
+static void full_disks_wait(void **)
 {
-	(void)state;
 	path.pipeline->room = false;
 	guest_write(0, 'g');
 	settle();
@@ -181,10 +172,9 @@ static void full_disks_wait(void **state)
 }
 
 /* An image that grows has its new clusters zeroed first. */
-static void zeroes_too(void **state)
+static void zeroes_too(void **)
 {
 	struct path_op *op = guest(FRAME_ZERO);
-	(void)state;
 	op->length = SIZE;
 	front_request_of(op)->reply = REPLY_ERR;
 	path_guest_submit(op);
@@ -194,10 +184,9 @@ static void zeroes_too(void **state)
 	confirm(1);
 }
 
-static void ends_in_order(void **state)
+static void ends_in_order(void **)
 {
 	struct path_ahead ahead;
-	(void)state;
 	guest_write(0, 'i');
 	settle();
 	path_set_ahead(&path, VT_SYNC);
@@ -214,9 +203,8 @@ static void ends_in_order(void **state)
 	assert_int_equal(answers, 2);
 }
 
-static void ends_with_its_stream(void **state)
+static void ends_with_its_stream(void **)
 {
-	(void)state;
 	data_path_turn_stream(&path);
 	path.role = STREAM_SOURCE;
 	path.resumable = true;
@@ -226,9 +214,8 @@ static void ends_with_its_stream(void **state)
 	assert_int_equal(answers, 0);
 }
 
-static void without_memory(void **state)
+static void without_memory(void **)
 {
-	(void)state;
 	path_set_ahead(&path, VT_SYNC);
 	path_limit_ahead(&path, 0, HOUR_NS);
 	path_set_ahead(&path, VT_ASYNC);
@@ -238,10 +225,9 @@ static void without_memory(void **state)
 }
 
 /* Mode semi keeps what the peer has only in memory, and so has a bound too. */
-static void bytes_in_memory_are_bounded(void **state)
+static void bytes_in_memory_are_bounded(void **)
 {
 	const uint64_t others = PATH_EARLY_BYTES - SIZE;
-	(void)state;
 	path_set_ahead(&path, VT_SYNC);
 	path.pipeline->early_bytes += others;
 	guest_write(0, 'm');
@@ -257,9 +243,8 @@ static void bytes_in_memory_are_bounded(void **state)
 }
 
 /* In the other modes, the link would hold a second copy of all that the guest has under way. */
-static void nothing_starts_while_the_link_is_full(void **state)
+static void nothing_starts_while_the_link_is_full(void **)
 {
-	(void)state;
 	path_set_ahead(&path, VT_SYNC);
 	path.connected = true;
 	conn.tls.queued = 17u << 20;
@@ -275,9 +260,8 @@ static void nothing_starts_while_the_link_is_full(void **state)
 }
 
 /* The link is lost, and the core has frozen the writes. */
-static void held_while_frozen(void **state)
+static void held_while_frozen(void **)
 {
-	(void)state;
 	path_set_ahead(&path, VT_SYNC);
 	guest_write(0, 'w');
 	path_set_policy(&path, PATH_FROZEN);
@@ -292,9 +276,8 @@ static void held_while_frozen(void **state)
 }
 
 /* Nobody knows whether the peer has it. */
-static void held_in_a_pair_if_its_stream_has_ended(void **state)
+static void held_in_a_pair_if_its_stream_has_ended(void **)
 {
-	(void)state;
 	path_set_ahead(&path, VT_SYNC);
 	guest_write(0, 'x');
 	settle();
@@ -305,9 +288,8 @@ static void held_in_a_pair_if_its_stream_has_ended(void **state)
 }
 
 /* It is still held when the next stream runs, as it is while its mark in the map is not durable. */
-static void failed_on_the_peer_ends_with_its_stream(void **state)
+static void failed_on_the_peer_ends_with_its_stream(void **)
 {
-	(void)state;
 	path_set_ahead(&path, VT_SYNC);
 	guest_write(0, 'x');
 	settle();
@@ -325,9 +307,8 @@ static void failed_on_the_peer_ends_with_its_stream(void **state)
 
 /* ---- the target ----------------------------------------------------------------------------- */
 
-static int target(void **state)
+static int target(void **)
 {
-	(void)state;
 	data_path_start_target(&path);
 	path.connected = false;
 	path.policy = PATH_READONLY;
@@ -378,10 +359,9 @@ static void flushed(void *ctx, int res)
 
 /* The writer has died. The second write waits for the first, and the third for nobody: without the
  * second, something in the middle would be missing. */
-static void does_what_it_has_received(void **state)
+static void does_what_it_has_received(void **)
 {
 	uint32_t flushing = 1;
-	(void)state;
 	receive(1, 0, 'm');
 	receive(2, 0, 'n');
 	receive(3, 1, 'o');
@@ -395,10 +375,9 @@ static void does_what_it_has_received(void **state)
 
 /* The flush between two writes of that kind: if this host loses power next, the later write may not
  * be all that is left of them. */
-static void flushes_what_it_has_received(void **state)
+static void flushes_what_it_has_received(void **)
 {
 	const struct frame_header flush = {.type = FRAME_FLUSH, .seq = 2, .file = 7};
-	(void)state;
 	receive(1, 0, 'v');
 	stream_apply_frame(&path, &flush, NULL);
 	assert_true(path.apply_count > 0);

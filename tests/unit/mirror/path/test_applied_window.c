@@ -14,9 +14,8 @@ static enum applied_verdict receive(uint64_t seq)
 	return applied_receive(&w, seq, &result);
 }
 
-static void in_order(void **state)
+static void in_order(void **)
 {
-	(void)state;
 	applied_reset(&w);
 	for (uint64_t seq = 1; seq <= 3 * APPLIED_SIZE; seq++) {
 		assert_int_equal(receive(seq), APPLIED_NEW);
@@ -24,10 +23,9 @@ static void in_order(void **state)
 	}
 }
 
-static void again(void **state)
+static void again(void **)
 {
 	int32_t result = 0;
-	(void)state;
 	applied_reset(&w);
 	for (uint64_t seq = 1; seq <= 5; seq++)
 		assert_int_equal(receive(seq), APPLIED_NEW);
@@ -41,9 +39,8 @@ static void again(void **state)
 	assert_int_equal(receive(6), APPLIED_NEW);
 }
 
-static void gaps_break(void **state)
+static void gaps_break(void **)
 {
-	(void)state;
 	applied_reset(&w);
 	assert_int_equal(receive(0), APPLIED_BROKEN);
 	assert_int_equal(receive(2), APPLIED_BROKEN);
@@ -52,9 +49,8 @@ static void gaps_break(void **state)
 	assert_int_equal(receive(UINT64_MAX), APPLIED_BROKEN);
 }
 
-static void sender_ahead_of_its_window(void **state)
+static void sender_ahead_of_its_window(void **)
 {
-	(void)state;
 	applied_reset(&w);
 	for (uint64_t seq = 1; seq <= APPLIED_SIZE; seq++)
 		assert_int_equal(receive(seq), APPLIED_NEW);

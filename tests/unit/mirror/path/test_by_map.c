@@ -31,9 +31,8 @@ static void new_maps(void)
 
 /* Both are equal, and no map names anything. Grain 60 of the disk differs then all the same: it
  * says whether more was compared than the maps name. */
-static int begin(void **state)
+static int begin(void **)
 {
-	(void)state;
 	fill(&a, "disk", 0, DISK_GRAINS, 'd');
 	fill(&a, "other", 0, 2, 'o');
 	resync(false);
@@ -54,9 +53,8 @@ static void all_compared(void)
 
 /* ---- tests ---- */
 
-static void only_what_is_named(void **state)
+static void only_what_is_named(void **)
 {
-	(void)state;
 	fill(&a, "disk", 3, 1, 'x');
 	fill(&a, "disk", 40, 2, 'y');
 	name(&a, "disk", 3, 1);
@@ -78,10 +76,9 @@ static void only_what_is_named(void **state)
 }
 
 /* The source has changed it since the hosts had the same: it is copied unasked. */
-static void what_is_certain(void **state)
+static void what_is_certain(void **)
 {
 	struct stat st;
-	(void)state;
 	fill(&a, "disk", 3, 1, 'x');
 	assert_int_equal(stat(name_of(&a, "disk"), &st), 0);
 	store_map_add(a.path.changes->map, st.st_ino, 3 * GRAIN, 5 * GRAIN);
@@ -93,9 +90,8 @@ static void what_is_certain(void **state)
 	only_named();
 }
 
-static void what_the_target_names(void **state)
+static void what_the_target_names(void **)
 {
-	(void)state;
 	fill(&b, "disk", 7, 1, 'b');
 	fill(&b, "other", 1, 3, 'b'); /* longer than the source's */
 	name(&b, "disk", 7, 1);
@@ -109,9 +105,8 @@ static void what_the_target_names(void **state)
 }
 
 /* The target's file becomes the new x, and it has to make y, which no map named. */
-static void link_replaced(void **state)
+static void link_replaced(void **)
 {
-	(void)state;
 	fill(&a, "x", 0, 1, 'h');
 	assert_int_equal(link(name_of(&a, "x"), name_of(&a, "y")), 0);
 	name(&a, "x", 0, 0);
@@ -129,9 +124,8 @@ static void link_replaced(void **state)
 	unlink(name_of(&a, "y"));
 }
 
-static void files_of_one_host(void **state)
+static void files_of_one_host(void **)
 {
-	(void)state;
 	fill(&b, "there", 0, 1, 't');
 	name(&b, "there", 0, 0);
 	fill(&a, "here", 0, 3, 'h'); /* the target names it */
@@ -154,11 +148,10 @@ static bool same_time(const char *file)
 }
 
 /* Its space comes last and changes its times. What is named behind the end is nothing. */
-static void space_and_times(void **state)
+static void space_and_times(void **)
 {
 	const uint64_t size = 32 * GRAIN;
 	struct stat st;
-	(void)state;
 	int fd = open(name_of(&a, "space"), O_WRONLY | O_CREAT, 0600);
 	assert_int_equal(fallocate(fd, 0, 0, (off_t)size), 0);
 	close(fd);
@@ -177,10 +170,9 @@ static void space_and_times(void **state)
 }
 
 /* A file that was cut alone and grew again has a hole where the target has data. */
-static void cut_and_grown(void **state)
+static void cut_and_grown(void **)
 {
 	struct stat st;
-	(void)state;
 	assert_int_equal(truncate(name_of(&a, "disk"), 10 * GRAIN), 0);
 	name(&a, "disk", 10, 0);
 	assert_int_equal(truncate(name_of(&a, "disk"), 100 * GRAIN + 5), 0);
@@ -196,35 +188,31 @@ static void cut_and_grown(void **state)
 	assert_true(b.hashed < 20);
 }
 
-static void every_file(void **state)
+static void every_file(void **)
 {
-	(void)state;
 	store_map_all(a.path.changes->map);
 	resync(true);
 	all_compared();
 	assert_int_equal(b.hashed, DISK_GRAINS + 2);
 }
 
-static void every_file_of_the_target(void **state)
+static void every_file_of_the_target(void **)
 {
-	(void)state;
 	store_map_all(b.path.changes->map);
 	resync(true);
 	all_compared();
 }
 
-static void target_without_a_map(void **state)
+static void target_without_a_map(void **)
 {
-	(void)state;
 	store_map_free(b.path.changes->map);
 	b.path.changes->map = NULL;
 	resync(true);
 	all_compared();
 }
 
-static void source_without_a_map(void **state)
+static void source_without_a_map(void **)
 {
-	(void)state;
 	store_map_free(a.path.changes->map);
 	a.path.changes->map = NULL;
 	resync(true);
@@ -237,9 +225,8 @@ static void is_older(struct frame_header *h)
 		h->offset = 0;
 }
 
-static void target_of_an_older_release(void **state)
+static void target_of_an_older_release(void **)
 {
-	(void)state;
 	b.on_frame = is_older;
 	resync(true);
 	all_compared();
@@ -258,9 +245,8 @@ static void is_not_the_end(struct frame_header *h)
 		h->flags = 0;
 }
 
-static void malformed_names(void **state)
+static void malformed_names(void **)
 {
-	(void)state;
 	name(&b, "disk", 1, 1);
 	a.on_frame = is_cut;
 	resync(true);
@@ -279,9 +265,8 @@ static void tree_is_cut(struct frame_header *h)
 }
 
 /* The tree's end is on its way already. */
-static void failed_tree_deletes_nothing(void **state)
+static void failed_tree_deletes_nothing(void **)
 {
-	(void)state;
 	b.on_frame = tree_is_cut;
 	start(true);
 	STEPS_UNTIL(a.broken && b.path.stream->applied.next > 2 && b.path.apply_count == 0);
@@ -304,9 +289,8 @@ static void name_spots(uint64_t count)
 }
 
 /* More ranges than one frame holds; then more than are sent, so that neighbours become one. */
-static void many_ranges(void **state)
+static void many_ranges(void **)
 {
-	(void)state;
 	name_spots(9000);
 	resync(true);
 	only_named();
@@ -320,9 +304,8 @@ static void many_ranges(void **state)
 /* ---- the link breaks, and both workers live on ---- */
 
 /* The source has added what the target named to what it names itself. */
-static void names_of_the_target_stay(void **state)
+static void names_of_the_target_stay(void **)
 {
-	(void)state;
 	fill(&a, "here", 0, 1, 'h');
 	fill(&b, "disk", 7, 1, 'b');
 	name(&b, "disk", 7, 1);
@@ -341,9 +324,8 @@ static void names_of_the_target_stay(void **state)
 }
 
 /* Everything was to be compared, and nothing has been. */
-static void nothing_was_compared(void **state)
+static void nothing_was_compared(void **)
 {
-	(void)state;
 	start(false);
 	step();
 	break_link();
@@ -352,11 +334,10 @@ static void nothing_was_compared(void **state)
 }
 
 /* Guests' writes have all buffers until the target answers them, which it does after its names. */
-static void without_buffers(void **state)
+static void without_buffers(void **)
 {
 	struct pool_buf *taken[16];
 	unsigned n = 0;
-	(void)state;
 	while ((taken[n] = pool_get(a.end->pool, false)))
 		n++;
 	name(&b, "disk", 7, 1);

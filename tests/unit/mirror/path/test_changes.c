@@ -30,7 +30,7 @@ static bool names_anything(const struct store_inode *inode)
 /* Is it so on the disk, for who reads it now? */
 static bool on_disk(uint64_t from, uint64_t to)
 {
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	struct store_map *map, *was = path.changes->map;
 	uint64_t place;
 	int fd;
@@ -45,9 +45,8 @@ static bool on_disk(uint64_t from, uint64_t to)
 	return yes;
 }
 
-static void alone_a_write_waits_for_its_name(void **state)
+static void alone_a_write_waits_for_its_name(void **)
 {
-	(void)state;
 	struct path_op *op = new_op(FRAME_WRITE, file, 65536, 4096);
 	path_guest_submit(op);
 	assert_int_equal(started, 0);
@@ -62,9 +61,8 @@ static void alone_a_write_waits_for_its_name(void **state)
 	end(op);
 }
 
-static void what_gets_a_name_is_named_as_a_whole(void **state)
+static void what_gets_a_name_is_named_as_a_whole(void **)
 {
-	(void)state;
 	struct path_op *op =
 	    new_meta((struct metaop_op){.kind = METAOP_LINK, .name = "other"}, file);
 	path_guest_submit(op);
@@ -96,9 +94,8 @@ static struct path_op *create(const char *name)
 }
 
 /* Two at once: the second one is named while the first one's name is being written. */
-static void new_files_are_answered_when_named(void **state)
+static void new_files_are_answered_when_named(void **)
 {
-	(void)state;
 	struct path_op *first = create("first"), *second = create("second");
 	assert_int_equal(started, 2);
 	assert_true(changes_due(first) && changes_due(second));
@@ -109,9 +106,8 @@ static void new_files_are_answered_when_named(void **state)
 	end(second);
 }
 
-static void a_directory_takes_every_file_along(void **state)
+static void a_directory_takes_every_file_along(void **)
 {
-	(void)state;
 	struct store_inode *dir = make("dir", S_IFDIR | 0700);
 	struct path_op *op =
 	    new_meta((struct metaop_op){.kind = METAOP_RENAME, .name = "dir", .name2 = "moved"},
@@ -124,9 +120,8 @@ static void a_directory_takes_every_file_along(void **state)
 }
 
 /* A new file may be there after a power cut without having been named: whatever it gets is. */
-static void a_file_that_grows_is_named_from_its_end(void **state)
+static void a_file_that_grows_is_named_from_its_end(void **)
 {
-	(void)state;
 	struct path_op *op = new_op(FRAME_WRITE, file, 1 << 20, 4096);
 	path_guest_submit(op);
 	assert_true(named(file, 0, (1 << 20) + 4096));
@@ -135,14 +130,13 @@ static void a_file_that_grows_is_named_from_its_end(void **state)
 }
 
 /* Its size is not asked for each write, but again when it was cut. */
-static void a_file_that_was_cut_grows_from_its_new_end(void **state)
+static void a_file_that_was_cut_grows_from_its_new_end(void **)
 {
 	char name[sizeof data + 8];
 	struct store_inode *made;
 	const struct metaop_op cut = {.kind = METAOP_SETATTR,
 				      .flags = METAOP_SET_SIZE,
 				      .size = 1 << 20};
-	(void)state;
 	snprintf(name, sizeof name, "%s/disk", data);
 	assert_int_equal(truncate(name, 8 << 20), 0);
 	struct path_op *op = new_op(FRAME_WRITE, file, 6 << 20, 4096);
@@ -160,10 +154,9 @@ static void a_file_that_was_cut_grows_from_its_new_end(void **state)
 	end(op);
 }
 
-static void what_is_cut_off_is_named(void **state)
+static void what_is_cut_off_is_named(void **)
 {
 	char name[sizeof data + 8];
-	(void)state;
 	snprintf(name, sizeof name, "%s/disk", data);
 	assert_int_equal(truncate(name, 8 << 20), 0);
 	struct path_op *op = new_meta((struct metaop_op){.kind = METAOP_SETATTR,
@@ -193,9 +186,8 @@ static bool ends_named(int local_res, int peer_res)
 	return names_anything(file);
 }
 
-static void a_pair_names_what_one_host_may_lack(void **state)
+static void a_pair_names_what_one_host_may_lack(void **)
 {
-	(void)state;
 	assert_false(ends_named(0, 0));
 	assert_true(ends_named(0, 1));
 	assert_true(ends_named(0, -ENOSPC));
@@ -205,10 +197,9 @@ static void a_pair_names_what_one_host_may_lack(void **state)
 	assert_false(on_disk(0, 4096));
 }
 
-static void going_alone_names_what_is_under_way(void **state)
+static void going_alone_names_what_is_under_way(void **)
 {
 	bool done = false;
-	(void)state;
 	path.policy = PATH_PAIR;
 	path.role = STREAM_SOURCE;
 	path.resumable = true;
@@ -224,9 +215,8 @@ static void going_alone_names_what_is_under_way(void **state)
 }
 
 /* Received, and it could not be written. */
-static void the_target_names_what_failed(void **state)
+static void the_target_names_what_failed(void **)
 {
-	(void)state;
 	struct path_op *op = new_op(FRAME_WRITE, file, 0, 4096);
 	changes_differ(&path, op->inode, op->offset, op->length);
 	assert_true(named(file, 0, 4096));
@@ -234,9 +224,8 @@ static void the_target_names_what_failed(void **state)
 }
 
 /* Its file is gone before the next change begins, so that nobody relies on it. */
-static void a_map_that_cannot_be_written_is_given_up(void **state)
+static void a_map_that_cannot_be_written_is_given_up(void **)
 {
-	(void)state;
 	struct path_op *op = new_op(FRAME_WRITE, file, 0, 4096);
 	path_guest_submit(op);
 	until_written();
@@ -261,13 +250,12 @@ static void a_map_that_cannot_be_written_is_given_up(void **state)
 }
 
 /* Somebody has restored an image while the worker did not run. */
-static void a_file_put_there_meanwhile_is_named(void **state)
+static void a_file_put_there_meanwhile_is_named(void **)
 {
 	char command[400];
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	struct changes *changes;
 	bool done = false;
-	(void)state;
 	changes_persist_in_flight(&path, is_done, &done);
 	until_written();
 	changes_close(&path, true);
@@ -289,9 +277,8 @@ static void a_file_put_there_meanwhile_is_named(void **state)
 }
 
 /* What was asked for at the end of a solo era does not make a file for the pair that follows. */
-static void a_pair_has_no_file(void **state)
+static void a_pair_has_no_file(void **)
 {
-	(void)state;
 	struct path_op *op = new_op(FRAME_WRITE, file, 0, 4096);
 	path_guest_submit(op);
 	changes_write(&path);

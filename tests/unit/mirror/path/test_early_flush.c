@@ -45,15 +45,13 @@ static void flush_waits_for(uint64_t seq)
 	assert_int_equal(answers, before + 1);
 }
 
-static void joins_one_under_way(void **state)
+static void joins_one_under_way(void **)
 {
-	(void)state;
 	flush_waits_for(EARLY_SEQ);
 }
 
-static void joins_one_that_is_done_and_flushes_here(void **state)
+static void joins_one_that_is_done_and_flushes_here(void **)
 {
-	(void)state;
 	confirm(EARLY_SEQ);
 	path_guest_submit(guest(FRAME_FLUSH));
 	assert_int_equal(file->syncing, 1);
@@ -63,9 +61,8 @@ static void joins_one_that_is_done_and_flushes_here(void **state)
 	assert_int_equal(path.next_seq, NEXT_SEQ);
 }
 
-static void not_one_that_began_before_a_write(void **state)
+static void not_one_that_began_before_a_write(void **)
 {
-	(void)state;
 	write_to(true, 1, 'b');
 	settle();
 	confirm(EARLY_SEQ);
@@ -73,9 +70,8 @@ static void not_one_that_began_before_a_write(void **state)
 	flush_waits_for(NEXT_SEQ + 1);
 }
 
-static void not_one_that_another_has_joined(void **state)
+static void not_one_that_another_has_joined(void **)
 {
-	(void)state;
 	guest_flush();
 	flush_waits_for(NEXT_SEQ);
 }
@@ -92,34 +88,30 @@ static void not_one_of_an_earlier_stream(void **state)
 	flush_waits_for(NEXT_SEQ);
 }
 
-static void a_lost_link_confirms_nothing(void **state)
+static void a_lost_link_confirms_nothing(void **)
 {
-	(void)state;
 	stream_disconnect(&path);
 	flush_waits_for(EARLY_SEQ);
 }
 
-static void an_error_holds_the_next_flush(void **state)
+static void an_error_holds_the_next_flush(void **)
 {
-	(void)state;
 	acknowledge(EARLY_SEQ, -EIO);
 	path_guest_submit(guest(FRAME_FLUSH));
 	assert_int_equal(path.oldest_op->life.local, LOCAL_WAITING);
 	assert_true(path.broken);
 }
 
-static void an_error_holds_the_flush_that_has_joined(void **state)
+static void an_error_holds_the_flush_that_has_joined(void **)
 {
-	(void)state;
 	guest_flush();
 	acknowledge(EARLY_SEQ, -EIO);
 	assert_int_equal(answers, 1);
 	assert_true(path.broken);
 }
 
-static void none_where_writes_go_ahead(void **state)
+static void none_where_writes_go_ahead(void **)
 {
-	(void)state;
 	path_set_ahead(&path, VT_FLUSH);
 	write_with_a_sure_guess();
 	assert_int_equal(path.next_seq, NEXT_SEQ + 1);

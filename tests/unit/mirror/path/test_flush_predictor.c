@@ -27,15 +27,14 @@ static void commit(struct score *s, unsigned writes, uint64_t flush_ns)
 
 static struct score after_turns(unsigned first, unsigned second, uint64_t flush_ns)
 {
-	struct score s = {0};
+	struct score s = {};
 	for (int i = 0; i < 1000; i++)
 		commit(&s, i % 2 ? second : first, flush_ns);
 	return s;
 }
 
-static void a_rhythm_is_learnt(void **state)
+static void a_rhythm_is_learnt(void **)
 {
-	(void)state;
 	for (unsigned writes = 1; writes <= MAX_TRACKED_WRITES; writes++) {
 		struct score s = after_turns(writes, 1, SSD);
 		assert_in_range(s.right, 980, 999);
@@ -44,47 +43,42 @@ static void a_rhythm_is_learnt(void **state)
 	assert_in_range(after_turns(1, 1, HARD_DISK).right, 750, 850);
 }
 
-static void a_guest_that_stops_flushing_gets_one_more(void **state)
+static void a_guest_that_stops_flushing_gets_one_more(void **)
 {
 	struct score s = after_turns(1, 1, SSD);
-	(void)state;
 	commit(&s, 10000, SSD);
 	assert_int_equal(s.wrong, 1);
 }
 
-static void a_slower_link_is_soon_learnt(void **state)
+static void a_slower_link_is_soon_learnt(void **)
 {
 	struct score s = {.guess = {.round_trip_ns = TRIP / 100, .flush_ns = SSD}};
-	(void)state;
 	for (int i = 0; i < 20; i++)
 		commit(&s, 1, SSD);
 	assert_in_range(s.right, 5, 19);
 }
 
-static void only_lone_writes_count(void **state)
+static void only_lone_writes_count(void **)
 {
 	struct score s = after_turns(1, 1, SSD);
-	(void)state;
 	assert_false(predictor_on_write(&s.guess, false));
 }
 
-static void a_rhythm_is_forgotten(void **state)
+static void a_rhythm_is_forgotten(void **)
 {
 	struct score s = after_turns(2, 2, SSD);
-	(void)state;
 	for (int i = 0; i < 100; i++)
 		commit(&s, i % 2 ? 2 : 9, SSD);
 	assert_in_range(s.wrong, 1, 5);
 }
 
 /* Whatever share of the commits has a second write, and however slow the disk is. */
-static void wrong_guesses_cost_little(void **state)
+static void wrong_guesses_cost_little(void **)
 {
 	unsigned seed = 1;
-	(void)state;
 	for (uint64_t flush_ns = SSD; flush_ns < 2 * HARD_DISK; flush_ns *= 2)
 		for (int percent = 0; percent <= 100; percent += 2) {
-			struct score s = {0};
+			struct score s = {};
 			for (int i = 0; i < 5000; i++) {
 				int roll = rand_r(&seed) % 100;
 				commit(&s, roll < percent ? 2 : 1, flush_ns);

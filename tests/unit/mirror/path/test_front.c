@@ -15,33 +15,26 @@
 #include "base/os/mount.h"
 #include "mirror/path/assembly/data_path.h"
 
-static void ignore(void *ctx)
+static void ignore(void *)
 {
-	(void)ctx;
 }
 
-static void ignore_text(void *ctx, const char *text)
+static void ignore_text(void *, [[maybe_unused]] const char *text)
 {
-	(void)ctx;
-	(void)text;
 }
 
-static void ignore_error(void *ctx, int error, const char *text)
+static void ignore_error(void *, [[maybe_unused]] int error, [[maybe_unused]] const char *text)
 {
-	(void)ctx;
-	(void)error;
-	(void)text;
 }
 
 /* libfuse 3.17 mounts by a process of its own, and fails if it can't be waited for ("No child
  * processes"). */
-static void mounts_where_sigchld_was_ignored(void **state)
+static void mounts_where_sigchld_was_ignored(void **)
 {
 	char top[] = "/tmp/vmtwin-front.XXXXXX", data[64], mnt[64], type[64];
 	struct ring *ring;
 	struct data_path *path = NULL;
-	struct vt_fail fail = {0};
-	(void)state;
+	struct vt_fail fail = {};
 	if (geteuid() != 0 || access("/dev/fuse", R_OK | W_OK) != 0 || unshare(CLONE_NEWNS) != 0 ||
 	    mount(NULL, "/", NULL, MS_REC | MS_PRIVATE, NULL) != 0)
 		skip();

@@ -8,15 +8,13 @@ static unsigned succeeded, handed_back;
 
 /* Instead of libfuse's: the guest's answer. */
 
-void *fuse_req_userdata(fuse_req_t req)
+void *fuse_req_userdata([[maybe_unused]] fuse_req_t req)
 {
-	(void)req;
 	return &a.path;
 }
 
-int fuse_reply_err(fuse_req_t req, int err)
+int fuse_reply_err([[maybe_unused]] fuse_req_t req, int err)
 {
-	(void)req;
 	assert_true(err == 0 || err == ENOSPC);
 	++*(err ? &handed_back : &succeeded);
 	return 0;
@@ -49,10 +47,9 @@ static void goes_on_alone(void)
 	STEPS_UNTIL(a.path.guest_count == 0);
 }
 
-static int begin(void **state)
+static int begin(void **)
 {
 	struct stat st;
-	(void)state;
 	a.path.front = &front;
 	front.path = &a.path;
 	front.current = pool_get(a.path.pool, false);
@@ -68,9 +65,8 @@ static int begin(void **state)
 	       store_lookup(a.path.store, store_root(a.path.store), "other", &other, &st) < 0;
 }
 
-static int end(void **state)
+static int end(void **)
 {
-	(void)state;
 	pool_put(front.current);
 	store_unref(disk);
 	store_unref(other);
@@ -80,9 +76,8 @@ static int end(void **state)
 /* ---- tests ---- */
 
 /* QEMU may use the place for something else afterwards. */
-static void what_has_not_started_is_never_done(void **state)
+static void what_has_not_started_is_never_done(void **)
 {
-	(void)state;
 	path_set_policy(&a.path, PATH_FROZEN);
 	writes(disk, 1, direct);
 	writes(disk, 1, direct);
@@ -99,9 +94,8 @@ static void what_has_not_started_is_never_done(void **state)
 	assert_true(at(&a, "disk", 1) == 'd' && at(&a, "disk", 7) == 'd' && at(&a, "disk", 9) < 0);
 }
 
-static void others_go_on_waiting(void **state)
+static void others_go_on_waiting(void **)
 {
-	(void)state;
 	path_set_policy(&a.path, PATH_FROZEN);
 	path_hand_back(&a.path);
 	writes(disk, 1, (struct fuse_file_info){.fh = FH_WRITER, .flags = O_DIRECT});
@@ -113,9 +107,8 @@ static void others_go_on_waiting(void **state)
 	assert_true(handed_back == 1 && succeeded == 3);
 }
 
-static void it_ends_with_the_pause(void **state)
+static void it_ends_with_the_pause(void **)
 {
-	(void)state;
 	path_set_policy(&a.path, PATH_FROZEN);
 	path_hand_back(&a.path);
 	goes_on_alone();
@@ -128,9 +121,8 @@ static void it_ends_with_the_pause(void **state)
 }
 
 /* QEMU need not repeat it with the same bytes, or at the same place. */
-static void what_is_written_here_reaches_the_peer(void **state)
+static void what_is_written_here_reaches_the_peer(void **)
 {
-	(void)state;
 	writes(disk, 3, direct);
 	path_set_policy(&a.path, PATH_FROZEN);
 	path_hand_back(&a.path);

@@ -31,9 +31,8 @@ static void begin(const struct side *sick)
 	got = 0;
 }
 
-static int end(void **state)
+static int end(void **)
 {
-	(void)state;
 	a.on_frame = b.on_frame = NULL;
 	store_unref(disk[0]);
 	store_unref(disk[1]);
@@ -78,9 +77,8 @@ static void write_behind_the_question(struct frame_header *h)
 		submit(&a, write_at_once);
 }
 
-static void a_newer_write_wins(void **state)
+static void a_newer_write_wins(void **)
 {
-	(void)state;
 	begin(&a);
 	b.on_frame = write_behind_the_question;
 	heal_read(block_op(&a), -EIO, was_read);
@@ -89,9 +87,8 @@ static void a_newer_write_wins(void **state)
 	assert_int_equal(at(&a, "disk", 0), 'n');
 }
 
-static void takes_its_time(struct path_op *op)
+static void takes_its_time(struct path_op *)
 {
-	(void)op;
 }
 
 /* On the target: before its answer, or before its own repair. */
@@ -110,15 +107,13 @@ static void waits_for_an_earlier_write(struct side *sick)
 	assert_int_equal(got, 'n');
 }
 
-static void the_answer_is_in_order(void **state)
+static void the_answer_is_in_order(void **)
 {
-	(void)state;
 	waits_for_an_earlier_write(&a);
 }
 
-static void the_target_repairs_in_order(void **state)
+static void the_target_repairs_in_order(void **)
 {
-	(void)state;
 	waits_for_an_earlier_write(&b);
 }
 
@@ -128,9 +123,8 @@ static void go_alone(struct frame_header *h)
 		a.path.policy = PATH_SOLO;
 }
 
-static void an_outdated_copy_is_not_believed(void **state)
+static void an_outdated_copy_is_not_believed(void **)
 {
-	(void)state;
 	begin(&a);
 	fill(&a, "disk", 0, 1, 'n');
 	a.on_frame = go_alone;
@@ -142,10 +136,9 @@ static void an_outdated_copy_is_not_believed(void **state)
 	assert_int_equal(a.path.disk_error, 0);
 }
 
-static void a_resync_lends_only_what_is_current(void **state)
+static void a_resync_lends_only_what_is_current(void **)
 {
 	static struct resync_source source;
-	(void)state;
 	begin(&a);
 	struct resync_source *before = a.path.resync->source;
 	uint64_t ino = disk[0]->ino;

@@ -23,21 +23,18 @@ static struct link link_up = {.up = &conn};
 static struct store_inode *file, *none;
 static unsigned lacking;
 
-static void ignore(struct ring_timer *t)
+static void ignore(struct ring_timer *)
 {
-	(void)t;
 }
 
-static void lacks(void *ctx)
+static void lacks(void *)
 {
-	(void)ctx;
 	lacking++;
 }
 
-static int setup(void **state)
+static int setup(void **)
 {
 	struct metaop_op op = {.kind = METAOP_CREATE, .mode = S_IFREG | 0600, .name = "disk"};
-	(void)state;
 	path.link = &link_up;
 	if (path_begin(&path, home, 8) < 0 ||
 	    store_exec(path.store, &op, store_root(path.store), NULL, NULL, &file) < 0)
@@ -47,11 +44,10 @@ static int setup(void **state)
 	return store_exec(path.store, &op, NULL, NULL, file, &none);
 }
 
-static int teardown(void **state)
+static int teardown(void **)
 {
 	struct metaop_op op = {.kind = METAOP_UNLINK, .name = "disk"};
 	struct store_inode *gone;
-	(void)state;
 	path.closing = true;
 	data_path_end_stream(&path);
 	store_clean(file);
@@ -62,9 +58,8 @@ static int teardown(void **state)
 }
 
 /* A target in sync. Nobody listens: acknowledgements stay where they are gathered. */
-static int target(void **state)
+static int target(void **)
 {
-	(void)state;
 	data_path_start_target(&path);
 	path.connected = false;
 	store_set_id(file, 7);
@@ -116,9 +111,8 @@ static uint8_t first_byte(void)
 	return byte;
 }
 
-static void acknowledged_twice(void **state)
+static void acknowledged_twice(void **)
 {
-	(void)state;
 	receive(1, 'a');
 	assert_int_equal(path.stream->ack_count, 1);
 	expect_ack(0, 1, STREAM_IN_MEMORY);
@@ -139,10 +133,9 @@ static void flushed(void *ctx, int res)
 }
 
 /* The peer has died. The second write waits for the first; this host goes on with both. */
-static void outlives_its_stream(void **state)
+static void outlives_its_stream(void **)
 {
 	uint32_t flushing = 1;
-	(void)state;
 	receive(1, 'c');
 	receive(2, 'd');
 	assert_int_equal(path.owed, 2);
@@ -155,9 +148,8 @@ static void outlives_its_stream(void **state)
 }
 
 /* The same if nothing is owed: nobody counts on what had not begun. */
-static void what_is_not_owed_ends_with_its_stream(void **state)
+static void what_is_not_owed_ends_with_its_stream(void **)
 {
-	(void)state;
 	stream_set_memory(&path, NULL, NULL);
 	receive(1, 'e');
 	receive(2, 'f');
@@ -184,9 +176,8 @@ static void fail_one(void)
 	stream_apply_done(op, -ENOSPC);
 }
 
-static void only_what_fits(void **state)
+static void only_what_fits(void **)
 {
-	(void)state;
 	path.pipeline->room = false; /* both disks may be full */
 	receive(1, 'h');
 	assert_int_equal(path.owed, 0);
@@ -204,12 +195,11 @@ static void only_what_fits(void **state)
 }
 
 /* Even if the error itself is harmless, and the next flush succeeds in the kernel. */
-static void failed_although_owed(void **state)
+static void failed_although_owed(void **)
 {
 	struct path_op *op;
 	struct frame_header flush = {.type = FRAME_FLUSH, .seq = 3};
 	int32_t ignored;
-	(void)state;
 	receive(1, 'g');
 	assert_int_equal(applied_receive(&path.stream->applied, 2, &ignored), APPLIED_NEW);
 	op = owed();

@@ -17,22 +17,19 @@
 
 static struct lag_ring ring;
 
-static int setup(void **state)
+static int setup(void **)
 {
-	(void)state;
 	return lag_ring_open(&ring, SIZE);
 }
 
-static int teardown(void **state)
+static int teardown(void **)
 {
-	(void)state;
 	lag_ring_close(&ring);
 	return ring.size != 0;
 }
 
-static void full_and_empty_again(void **state)
+static void full_and_empty_again(void **)
 {
-	(void)state;
 	for (int round = 0; round < 3; round++) {
 		void *a = lag_ring_take(&ring, SIZE / 2 - 16);
 		void *b = lag_ring_take(&ring, SIZE / 2 - 16);
@@ -50,9 +47,8 @@ static void full_and_empty_again(void **state)
 }
 
 /* What doesn't fit before the end begins at the start, and the rest is free again in its turn. */
-static void rest_is_passed_over(void **state)
+static void rest_is_passed_over(void **)
 {
-	(void)state;
 	void *a = lag_ring_take(&ring, SIZE / 2), *b = lag_ring_take(&ring, SIZE / 4);
 	lag_ring_give(&ring, a);
 	void *c = lag_ring_take(&ring, SIZE / 4 + 64);
@@ -78,11 +74,10 @@ static void check_and_give(struct piece *p)
 	p->mem = NULL;
 }
 
-static void any_order(void **state)
+static void any_order(void **)
 {
-	struct piece piece[PIECES] = {0};
+	struct piece piece[PIECES] = {};
 	unsigned taken = 0, refused = 0;
-	(void)state;
 	srand(7);
 	for (unsigned i = 0; i < 200000; i++) {
 		struct piece *p = &piece[rand() % PIECES];
@@ -111,11 +106,10 @@ static void any_order(void **state)
 }
 
 /* Memory that may be swapped out is none. Root may lock what it likes: the limit is for others. */
-static void not_lockable(void **state)
+static void not_lockable(void **)
 {
-	const struct rlimit none = {0};
-	struct lag_ring other = {0};
-	(void)state;
+	const struct rlimit none = {};
+	struct lag_ring other = {};
 #ifdef __SANITIZE_ADDRESS__
 	skip(); /* mlock() does nothing there */
 #endif

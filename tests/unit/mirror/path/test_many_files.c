@@ -23,17 +23,15 @@ static struct data_path path;
 static struct link_conn conn;
 static struct link link_up = {.up = &conn};
 
-static int setup(void **state)
+static int setup(void **)
 {
-	(void)state;
 	path.policy = PATH_SOLO;
 	path.link = &link_up;
 	return path_begin(&path, home, 4);
 }
 
-static int teardown(void **state)
+static int teardown(void **)
 {
-	(void)state;
 	data_path_end_stream(&path);
 	return path_end_all(&path, home);
 }
@@ -74,13 +72,12 @@ static unsigned names(void)
 	return n - 2;
 }
 
-static void target_takes_it_over(void **state)
+static void target_takes_it_over(void **)
 {
 	char name[32];
 	struct vt_wbuf w;
 	struct pool_buf *buf = pool_get(path.pool, false);
 	int dir = open(home, O_PATH);
-	(void)state;
 	assert_int_equal(mkdirat(dir, "old", 0700), 0);
 	assert_int_equal(mkdirat(dir, "old/older", 0700), 0);
 	close(dir);
@@ -116,7 +113,7 @@ static void remove_file(const char *name)
 }
 
 /* Any number of names: one file has more of them here than a unit could have before. */
-static void more_than_a_million_names(void **state)
+static void more_than_a_million_names(void **)
 {
 	enum { NAMES = 1100000, IN_FRAME = 10000 };
 	struct vt_wbuf w;
@@ -127,7 +124,6 @@ static void more_than_a_million_names(void **state)
 				     .name = "n",
 				     .target = ""};
 	uint64_t seq = 1;
-	(void)state;
 	data_path_start_target(&path);
 	path.connected = false;
 	for (int n = 0; n < NAMES; n += IN_FRAME) {
@@ -156,13 +152,12 @@ static void more_than_a_million_names(void **state)
 
 /* What is in the place of a file may be a large directory: it is removed with all else that is too
  * much, in pieces. */
-static void file_in_place_of_a_directory(void **state)
+static void file_in_place_of_a_directory(void **)
 {
 	struct vt_wbuf w;
 	struct pool_buf *buf = pool_get(path.pool, false);
 	char name[32];
 	int dir = open(home, O_PATH);
-	(void)state;
 	assert_int_equal(mkdirat(dir, "d", 0700), 0);
 	for (unsigned i = 0; i < FILES; i++) {
 		snprintf(name, sizeof name, "d/n%u", i);
@@ -241,11 +236,10 @@ static void cutting_ends(void)
 
 /* What is here under the name of a short file is large: its blocks are freed while the thread does
  * other things. */
-static void large_file_becomes_short(void **state)
+static void large_file_becomes_short(void **)
 {
 	struct stat st;
 	int dir = open(home, O_PATH), fd = openat(dir, "f", O_WRONLY | O_CREAT, 0600);
-	(void)state;
 	fill(fd);
 	short_file_comes();
 	data_path_start_target(
@@ -269,11 +263,10 @@ static void large_file_becomes_short(void **state)
 }
 
 /* A new stream begins in the middle: what is left of the old one does nothing. */
-static void target_begins_anew(void **state)
+static void target_begins_anew(void **)
 {
 	struct vt_wbuf w;
 	struct pool_buf *buf = pool_get(path.pool, false);
-	(void)state;
 	buf->data = buf->mem;
 	vt_wbuf_init(&w, buf->data, FRAME_PAYLOAD_MAX);
 	put(&w, 1, S_IFDIR | 0700, "");
@@ -287,9 +280,8 @@ static void target_begins_anew(void **state)
 	assert_int_equal(path.apply_count, 0);
 }
 
-static void source_reads_it(void **state)
+static void source_reads_it(void **)
 {
-	(void)state;
 	data_path_start_source(&path, false);
 	assert_int_equal(path.role, STREAM_STARTING);
 	resync_step(&path);
@@ -299,15 +291,13 @@ static void source_reads_it(void **state)
 	assert_false(path_resyncing(&path));
 }
 
-static void ignore(struct ring_timer *t)
+static void ignore(struct ring_timer *)
 {
-	(void)t;
 }
 
 /* More than the link can hold: said at once, and guests do not wait for the same result again. */
-static void source_has_too_many_files(void **state)
+static void source_has_too_many_files(void **)
 {
-	(void)state;
 	path.pipeline->defer_timer.fire = ignore; /* would report it */
 	path.resync->too_large_ns = vt_boottime_ns();
 	data_path_start_source(&path, false);
@@ -324,11 +314,10 @@ static void source_has_too_many_files(void **state)
 	data_path_link_down(&path);
 }
 
-static void all_is_removed(void **state)
+static void all_is_removed(void **)
 {
 	struct vt_wbuf w;
 	struct pool_buf *buf = pool_get(path.pool, false);
-	(void)state;
 	buf->data = buf->mem;
 	vt_wbuf_init(&w, buf->data, FRAME_PAYLOAD_MAX);
 	put(&w, 1, S_IFDIR | 0700, "");
@@ -342,12 +331,11 @@ static void all_is_removed(void **state)
 
 /* Writers wait for flushes that the store has asked for, so that files can be closed. If the disk
  * hangs, that is the only sign. */
-static void flush_for_the_store_hangs(void **state)
+static void flush_for_the_store_hangs(void **)
 {
 	struct store_inode *made;
 	struct metaop_op op = {.kind = METAOP_CREATE, .mode = S_IFREG | 0600, .name = "f"};
 	uint64_t now = vt_boottime_ns(), limit = 30000000000ull;
-	(void)state;
 	path.pipeline->defer_timer.fire = ignore; /* would report it */
 	assert_int_equal(store_exec(path.store, &op, store_root(path.store), NULL, NULL, &made), 0);
 	path_flush_aside(&path, made);
@@ -363,10 +351,9 @@ static void flush_for_the_store_hangs(void **state)
 
 /* A flush waits for what everybody has written. As long as the disk answers others, that is no
  * fault of it. */
-static void long_flush_of_the_peer(void **state)
+static void long_flush_of_the_peer(void **)
 {
 	const uint64_t s = 1000000000u;
-	(void)state;
 	path.pipeline->defer_timer.fire = ignore; /* would report it */
 	path.pipeline->answered_ns = 0;
 	data_path_start_target(&path);
@@ -394,10 +381,9 @@ static void long_flush_of_the_peer(void **state)
 
 /* An earlier flush reported a write error. The next one succeeds in the kernel, but the copy still
  * lacks that write. */
-static void flush_after_a_lost_write(void **state)
+static void flush_after_a_lost_write(void **)
 {
 	uint64_t until = vt_boottime_ns() + 60000000000ull;
-	(void)state;
 	data_path_start_target(&path);
 	path.connected = false;
 	path.disk_error = EIO;
@@ -421,9 +407,8 @@ static void answer_frame(uint8_t type, int res)
 
 /* With direct I/O a bad sector is not EIO. The secondary must say that its disk has failed, or the
  * resync begins anew for ever. */
-static void bad_sector_of_the_target(void **state)
+static void bad_sector_of_the_target(void **)
 {
-	(void)state;
 	path.pipeline->defer_timer.fire = ignore; /* would report it */
 	data_path_start_target(&path);
 	path.connected = false;
@@ -455,11 +440,10 @@ static void run_until(const int *res)
 
 /* The first flush covers what was written before the start. It does not go from file to file if
  * there are very many. */
-static void first_flush_of_many_files(void **state)
+static void first_flush_of_many_files(void **)
 {
 	char name[32];
 	int res = 1, dir = open(home, O_PATH);
-	(void)state;
 	for (unsigned i = 0; i < FILES; i++) {
 		snprintf(name, sizeof name, "n%u", i);
 		close(openat(dir, name, O_WRONLY | O_CREAT, 0600));
@@ -485,12 +469,11 @@ static void first_flush_of_many_files(void **state)
 }
 
 /* No operation can be had, as if there was no memory for one. */
-static void no_memory_for_a_flush(void **state)
+static void no_memory_for_a_flush(void **)
 {
 	struct store_inode *made;
 	struct metaop_op op = {.kind = METAOP_CREATE, .mode = S_IFREG | 0600, .name = "f"};
 	int res = 1;
-	(void)state;
 	assert_int_equal(store_exec(path.store, &op, store_root(path.store), NULL, NULL, &made), 0);
 	store_unref(made);
 	struct path_op *had = path.pipeline->free_ops;
@@ -511,13 +494,12 @@ static void no_memory_for_a_flush(void **state)
 	assert_int_equal(store_exec(path.store, &op, store_root(path.store), NULL, NULL, &made), 0);
 }
 
-static void no_descriptor_for_a_flush(void **state)
+static void no_descriptor_for_a_flush(void **)
 {
 	struct rlimit was, none;
 	struct store_inode *made;
 	struct metaop_op op = {.kind = METAOP_CREATE, .mode = S_IFREG | 0600, .name = "f"};
 	int res = 1;
-	(void)state;
 	assert_int_equal(store_exec(path.store, &op, store_root(path.store), NULL, NULL, &made), 0);
 	store_unref(made);
 	getrlimit(RLIMIT_NOFILE, &was);

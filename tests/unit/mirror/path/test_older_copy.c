@@ -31,9 +31,8 @@ static _Atomic off_t durable;
 static atomic_bool flushing, ended; /* the keeper's thread */
 static pthread_key_t at_end;
 
-static void thread_ends(void *unused)
+static void thread_ends(void *)
 {
-	(void)unused;
 	ended = true;
 }
 
@@ -99,10 +98,9 @@ static void write_comes(unsigned i, uint8_t frame, unsigned grain)
 	} while (0)
 
 /* An image that is not in the cache; the flush for a first write does not end. */
-static int setup(void **state)
+static int setup(void **)
 {
 	static uint8_t bytes[GRAINS * PATH_GRAIN];
-	(void)state;
 	strcpy(home, "/var/tmp/vmtwin-test-keeper-XXXXXX");
 	path = (struct data_path){.role = STREAM_TARGET};
 	assert_int_equal(path_begin(&path, home, 1), 0);
@@ -123,9 +121,8 @@ static int setup(void **state)
 	return 0;
 }
 
-static int teardown(void **state)
+static int teardown(void **)
 {
-	(void)state;
 	for (unsigned i = 0; i < WRITES; i++)
 		sem_post(&may_flush);
 	older_copy_end(&path);
@@ -137,9 +134,8 @@ static int teardown(void **state)
 	return path_end_all(&path, home);
 }
 
-static void copies_are_read_during_a_flush(void **state)
+static void copies_are_read_during_a_flush(void **)
 {
-	(void)state;
 	if (is_cached(50))
 		skip(); /* this file system is in memory */
 	write_comes(1, FRAME_WRITE, 30);
@@ -150,10 +146,9 @@ static void copies_are_read_during_a_flush(void **state)
 }
 
 /* Also if the keeper is ended while the kernel is asked to read. */
-static void writes_wait_for_their_old_bytes(void **state)
+static void writes_wait_for_their_old_bytes(void **)
 {
 	const off_t record = UNDO_HEAD + PATH_GRAIN, mark = UNDO_HEAD; /* one before each batch */
-	(void)state;
 	write_comes(1, FRAME_COPY, 30);
 	write_comes(2, FRAME_COPY, 50);
 	older_copy_end(&path);
@@ -168,9 +163,8 @@ static void writes_wait_for_their_old_bytes(void **state)
 
 /* The thread has ended first: the answer of the kernel begins the next batch. Not earlier, for
  * that closes the file which the kernel is asked to read. */
-static void batch_begins_after_reading_ahead(void **state)
+static void batch_begins_after_reading_ahead(void **)
 {
-	(void)state;
 	sem_post(&may_flush);
 	for (uint64_t until = vt_boottime_ns() + WAIT_NS; !ended && vt_boottime_ns() < until;)
 		usleep(1000);

@@ -10,20 +10,18 @@
 
 #define S 1000000000u
 
-static void no_limit(void **state)
+static void no_limit(void **)
 {
-	struct pace p = {0};
-	(void)state;
+	struct pace p = {};
 	pace_take(&p, 5, UINT32_MAX);
 	assert_int_equal(pace_next_ns(&p), 0);
 }
 
 /* Never more in any span of time than the limit, and one piece. */
-static void keeps_the_limit(void **state)
+static void keeps_the_limit(void **)
 {
 	struct pace p = {.mbps = 80}; /* 10 MB/s */
 	uint64_t now = 3 * (uint64_t)S, piece = 1000000, taken = 0, began = now;
-	(void)state;
 	while (now < began + 20 * (uint64_t)S) {
 		if (pace_next_ns(&p) <= now) {
 			pace_take(&p, now, piece);
@@ -36,10 +34,9 @@ static void keeps_the_limit(void **state)
 }
 
 /* An idle minute is not made up for. */
-static void no_burst(void **state)
+static void no_burst(void **)
 {
 	struct pace p = {.mbps = 8};
-	(void)state;
 	pace_take(&p, S, 1000000);
 	assert_int_equal(pace_next_ns(&p), 2 * (uint64_t)S);
 	pace_take(&p, 60 * (uint64_t)S, 1000000);
@@ -55,10 +52,9 @@ static struct data_path path;
 static struct link_conn conn;
 static struct link link_up = {.up = &conn};
 
-static int setup(void **state)
+static int setup(void **)
 {
 	static const char bytes[PATH_BATCH] = "x";
-	(void)state;
 	path.policy = PATH_SOLO;
 	path.link = &link_up;
 	if (path_begin(&path, home, 16) < 0)
@@ -75,11 +71,10 @@ static int setup(void **state)
 	return 0;
 }
 
-static int teardown(void **state)
+static int teardown(void **)
 {
 	struct store_inode *gone;
 	struct metaop_op op = {.kind = METAOP_UNLINK, .name = "disk"};
-	(void)state;
 	path.closing = true;
 	data_path_end_stream(&path);
 	if (store_exec(path.store, &op, store_root(path.store), NULL, NULL, &gone) < 0)
@@ -101,7 +96,7 @@ static uint64_t frames_in_ms(long ms)
 /* The target acknowledges the frames up to now. */
 static void tree_is_taken(void)
 {
-	uint8_t acks[24] = {0};
+	uint8_t acks[24] = {};
 	struct vt_wbuf w;
 	vt_wbuf_init(&w, acks, sizeof acks);
 	for (uint64_t seq = path.oldest_seq; seq < path.next_seq; seq++) {
@@ -112,9 +107,8 @@ static void tree_is_taken(void)
 	stream_on_acks(&path, acks, (uint32_t)w.len);
 }
 
-static void resync_keeps_the_limit(void **state)
+static void resync_keeps_the_limit(void **)
 {
-	(void)state;
 	resync_limit(&path, 16); /* two pieces a second */
 	data_path_start_source(&path, false);
 	while (path.role == STREAM_STARTING)
@@ -128,12 +122,11 @@ static void resync_keeps_the_limit(void **state)
 }
 
 /* The flush of a stage holds up a read of a fast disk. */
-static void slow_read_is_no_slow_disk(void **state)
+static void slow_read_is_no_slow_disk(void **)
 {
 	const uint64_t slow_ns = 9000000;
-	struct heads heads = {0};
+	struct heads heads = {};
 	unsigned long_ones = 0;
-	(void)state;
 	for (int i = 0; i < 100; i++)
 		heads_note_read(&heads, PATH_GRAIN, i % 2 ? slow_ns : 1);
 	assert_int_equal(heads.long_left, 0);

@@ -18,9 +18,8 @@ struct op {
 static struct op ops[OPS];
 static struct range_table table;
 
-static void on_ready(void *ctx, struct range_node *n)
+static void on_ready(void *, struct range_node *n)
 {
-	(void)ctx;
 	struct op *op = (struct op *)((char *)n - offsetof(struct op, node));
 	assert_true(op->in && !op->ready);
 	op->ready = true;
@@ -45,32 +44,28 @@ static void end(int i)
 	range_remove(&table, &ops[i].node, on_ready, NULL);
 }
 
-static int setup(void **state)
+static int setup(void **)
 {
-	(void)state;
 	memset(ops, 0, sizeof ops);
 	return range_init(&table, OPS);
 }
 
-static int teardown(void **state)
+static int teardown(void **)
 {
-	(void)state;
 	range_free(&table);
 	return 0;
 }
 
-static void others_run_side_by_side(void **state)
+static void others_run_side_by_side(void **)
 {
-	(void)state;
 	add(0, 1, 0, 4096);
 	add(1, 1, 4096, 4096);
 	add(2, 2, 0, 4096);
 	assert_true(ops[0].ready && ops[1].ready && ops[2].ready);
 }
 
-static void same_page_waits(void **state)
+static void same_page_waits(void **)
 {
-	(void)state;
 	add(0, 1, 0, 512);
 	add(1, 1, 512, 512); /* another sector, the same page */
 	assert_false(ops[1].ready);
@@ -78,9 +73,8 @@ static void same_page_waits(void **state)
 	assert_true(ops[1].ready);
 }
 
-static void queued_ones_count(void **state)
+static void queued_ones_count(void **)
 {
-	(void)state;
 	add(0, 1, 0, 4096);
 	add(1, 1, 0, 8192);
 	add(2, 1, 4096, 4096); /* overlaps only the one that waits */
@@ -92,9 +86,8 @@ static void queued_ones_count(void **state)
 	assert_true(ops[2].ready);
 }
 
-static void barrier(void **state)
+static void barrier(void **)
 {
-	(void)state;
 	add(0, 1, 0, 4096);
 	add(1, 0, 0, 0);
 	add(2, 9, 0, 4096);
@@ -107,9 +100,8 @@ static void barrier(void **state)
 	assert_true(ops[2].ready);
 }
 
-static void giving_up_while_waiting(void **state)
+static void giving_up_while_waiting(void **)
 {
-	(void)state;
 	add(0, 1, 0, 4096);
 	add(1, 0, 0, 0);
 	add(2, 2, 0, 4096);
@@ -118,9 +110,8 @@ static void giving_up_while_waiting(void **state)
 	end(0);
 }
 
-static void ends_of_the_number_line(void **state)
+static void ends_of_the_number_line(void **)
 {
-	(void)state;
 	add(0, 1, INT64_MAX - 10, 10);
 	add(1, 1, UINT64_MAX - 4096, 8192);
 	add(2, 1, 1, RANGE_WHOLE);
@@ -132,20 +123,18 @@ static void ends_of_the_number_line(void **state)
 	assert_true(ops[2].ready);
 }
 
-static void full(void **state)
+static void full(void **)
 {
 	struct range_node extra;
-	(void)state;
 	for (int i = 0; i < OPS; i++)
 		add(i, 1, (uint64_t)i * 4096, 4096);
 	assert_int_equal(range_add(&table, &extra, 1, 0, 1), -ENOSPC);
 }
 
 /* It neither waits nor is waited for. */
-static void watch(void **state)
+static void watch(void **)
 {
 	struct range_node before, after, beside, barred;
-	(void)state;
 	add(0, 1, 0, 4096);
 	assert_int_equal(range_track(&table, &before, 1, 0, 8192), 1);
 	end(0);
@@ -174,11 +163,10 @@ static bool conflict(const struct op *a, const struct op *b)
 }
 
 /* Invariant: one is ready exactly if no earlier conflicting one is in the table. */
-static void random_against_rule(void **state)
+static void random_against_rule(void **)
 {
 	static int order[OPS];
 	int count = 0;
-	(void)state;
 	srand(7);
 	for (int step = 0; step < 20000; step++) {
 		if (count < OPS && (count == 0 || rand() % 2)) {

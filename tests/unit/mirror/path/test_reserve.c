@@ -20,10 +20,9 @@ static uint64_t kernels_size;
 
 /* ---- instead of libfuse and the kernel ---- */
 
-const struct fuse_ctx *fuse_req_ctx(fuse_req_t req)
+const struct fuse_ctx *fuse_req_ctx([[maybe_unused]] fuse_req_t req)
 {
 	static const struct fuse_ctx of_asker = {.pid = 0};
-	(void)req;
 	return &of_asker;
 }
 
@@ -34,23 +33,20 @@ ssize_t readlink(const char *restrict path, char *restrict buf, size_t len)
 	return readlinkat(AT_FDCWD, path, buf, len);
 }
 
-void *fuse_req_userdata(fuse_req_t req)
+void *fuse_req_userdata([[maybe_unused]] fuse_req_t req)
 {
-	(void)req;
 	return &a.path;
 }
 
-int fuse_reply_err(fuse_req_t req, int err)
+int fuse_reply_err([[maybe_unused]] fuse_req_t req, int err)
 {
-	(void)req;
 	assert_true(err == 0 || err == ENOSPC);
 	++*(err ? &handed_back : &succeeded);
 	return 0;
 }
 
-int fuse_reply_write(fuse_req_t req, size_t count)
+int fuse_reply_write(fuse_req_t req, [[maybe_unused]] size_t count)
 {
-	(void)count;
 	return fuse_reply_err(req, 0);
 }
 
@@ -117,10 +113,9 @@ static void reaches_the_end(void)
 	both_are_as_long_as(2 * END);
 }
 
-static int begin(void **state)
+static int begin(void **)
 {
 	struct stat st;
-	(void)state;
 	a.path.front = &front;
 	front.path = &a.path;
 	front.current = pool_get(a.path.pool, false);
@@ -142,9 +137,8 @@ static int begin(void **state)
 	return 0;
 }
 
-static int end(void **state)
+static int end(void **)
 {
-	(void)state;
 	front_reserve_forget(&front, NULL);
 	pool_put(front.current);
 	store_unref(image);
@@ -156,9 +150,8 @@ static int end(void **state)
 
 /* ---- tests ---- */
 
-static void both_hosts_get_it_and_it_takes_no_space(void **state)
+static void both_hosts_get_it_and_it_takes_no_space(void **)
 {
-	(void)state;
 	reaches_the_end();
 	assert_int_equal(succeeded, 1);
 	assert_int_equal(kernels_size, 2 * END * GRAIN);
@@ -170,9 +163,8 @@ static void both_hosts_get_it_and_it_takes_no_space(void **state)
 	both_are_as_long_as((1u << 14) + LONGEST_RESERVE / GRAIN);
 }
 
-static void only_a_hole_is_zeroed_at_once(void **state)
+static void only_a_hole_is_zeroed_at_once(void **)
 {
-	(void)state;
 	reaches_the_end();
 	assert_true(zeroes(END + 1, END - 1));
 	writes(END + 5, "y");
@@ -187,9 +179,8 @@ static void only_a_hole_is_zeroed_at_once(void **state)
 }
 
 /* The kernel sends the pieces of a large write together. */
-static void what_is_under_way_meanwhile_is_no_hole(void **state)
+static void what_is_under_way_meanwhile_is_no_hole(void **)
 {
-	(void)state;
 	asker = "dd";
 	writes(END + 3, "x");
 	asker = "qemu-img";
@@ -204,9 +195,8 @@ static void what_is_under_way_meanwhile_is_no_hole(void **state)
 	rests();
 }
 
-static void an_earlier_write_that_is_held_is_no_hole(void **state)
+static void an_earlier_write_that_is_held_is_no_hole(void **)
 {
-	(void)state;
 	path_set_policy(&a.path, PATH_FROZEN);
 	asker = "dd";
 	writes(END + 3, "x");
@@ -218,9 +208,8 @@ static void an_earlier_write_that_is_held_is_no_hole(void **state)
 	rests();
 }
 
-static void it_is_forgotten_when_the_file_may_have_changed(void **state)
+static void it_is_forgotten_when_the_file_may_have_changed(void **)
 {
-	(void)state;
 	reaches_the_end();
 	front_opened(&a.path, image, &(struct fuse_open_out){.fh = FH_UNCOUNTED});
 	assert_true(zeroes(END + 1, 1));
@@ -236,9 +225,8 @@ static void it_is_forgotten_when_the_file_may_have_changed(void **state)
 	both_are_as_long_as(3 * END + 1);
 }
 
-static void other_files_keep_their_length(void **state)
+static void other_files_keep_their_length(void **)
 {
-	(void)state;
 	asker = "cp";
 	writes(END, "x");
 	both_are_as_long_as(END + 1);
@@ -254,9 +242,8 @@ static void other_files_keep_their_length(void **state)
 	assert_int_equal(kernels_size, 0);
 }
 
-static void a_write_that_waits_for_it_is_handed_back(void **state)
+static void a_write_that_waits_for_it_is_handed_back(void **)
 {
-	(void)state;
 	path_set_policy(&a.path, PATH_FROZEN);
 	writes(END, "x");
 	path_hand_back(&a.path);

@@ -12,9 +12,8 @@ static bool done;
 static unsigned answered;
 
 /* Instead of libfuse's. */
-int fuse_reply_err(fuse_req_t req, int err)
+int fuse_reply_err([[maybe_unused]] fuse_req_t req, int err)
 {
-	(void)req;
 	assert_int_equal(err, 0);
 	answered++;
 	return 0;
@@ -51,9 +50,8 @@ static void write_ends(void)
 	slow = NULL;
 }
 
-static int begin(void **state)
+static int begin(void **)
 {
-	(void)state;
 	fill(&a, "disk", 0, 4, 'd');
 	done = false;
 	answered = 0;
@@ -86,9 +84,8 @@ static void change_unseen(struct frame_header *h)
 	fill(&a, "disk", 0, 1, 'x');
 }
 
-static void is_read_once(void **state)
+static void is_read_once(void **)
 {
-	(void)state;
 	b.on_frame = change_unseen;
 	resync(false);
 	assert_true(done);
@@ -109,9 +106,8 @@ static void write_meanwhile(struct frame_header *h)
 	assert_int_equal(answered, 1); /* it does not wait for the copies, this host is alone */
 }
 
-static void guest_writes_meanwhile(void **state)
+static void guest_writes_meanwhile(void **)
 {
-	(void)state;
 	fill(&b, "disk", 0, 4, 'o');
 	b.on_frame = write_meanwhile;
 	resync(false);
@@ -134,9 +130,8 @@ static void write_much(struct frame_header *h)
 }
 
 /* A guest that writes faster than the link carries leaves room there for the copies. */
-static void fast_guest_waits(void **state)
+static void fast_guest_waits(void **)
 {
-	(void)state;
 	b.on_frame = write_much;
 	resync(false);
 	assert_true(done);
@@ -157,9 +152,8 @@ static void write_slowly(struct frame_header *h)
 }
 
 /* What is compared was read before the write was done. */
-static void guest_was_writing(void **state)
+static void guest_was_writing(void **)
 {
-	(void)state;
 	fill(&a, "disk", 0, LATE + 1, 'd');
 	b.on_frame = write_slowly;
 	resync(false);
@@ -180,9 +174,8 @@ static void write_at_the_end(struct frame_header *h)
 }
 
 /* The next thing is the pair, in which both hosts have all that was answered. */
-static void last_writes_wait(void **state)
+static void last_writes_wait(void **)
 {
-	(void)state;
 	b.on_frame = write_at_the_end;
 	resync(false);
 	assert_true(done);

@@ -15,9 +15,8 @@ static void count(struct frame_header *h)
 		zeroed_file = h->file;
 }
 
-static int begin(void **state)
+static int begin(void **)
 {
-	(void)state;
 	unlink(name_of(&a, "disk"));
 	unlink(name_of(&b, "disk"));
 	copies = zeroes = 0;
@@ -32,18 +31,16 @@ static struct stat stat_of(const struct side *s)
 	return st;
 }
 
-static void neighbours_are_one_frame(void **state)
+static void neighbours_are_one_frame(void **)
 {
-	(void)state;
 	fill(&a, "disk", 0, GRAINS, 'd');
 	resync(false);
 	assert_int_equal(copies, GRAINS / PATH_BATCH_GRAINS);
 	assert_int_equal(at(&b, "disk", GRAINS - 1), 'd');
 }
 
-static void what_is_equal_or_zero_parts_them(void **state)
+static void what_is_equal_or_zero_parts_them(void **)
 {
-	(void)state;
 	fill(&b, "disk", 0, 8, 'b');
 	fill(&a, "disk", 0, 8, 'a');
 	fill(&a, "disk", 2, 1, 'b');
@@ -57,10 +54,9 @@ static void what_is_equal_or_zero_parts_them(void **state)
 }
 
 /* The target has nothing but the last grain of a batch. */
-static void data_behind_a_hole_is_compared(void **state)
+static void data_behind_a_hole_is_compared(void **)
 {
 	const unsigned last = PATH_BATCH_GRAINS - 1;
-	(void)state;
 	fill(&b, "disk", last, 1, 'b');
 	fill(&a, "disk", 0, PATH_BATCH_GRAINS, 0);
 	fill(&a, "disk", 0, 1, 'a');
@@ -70,9 +66,8 @@ static void data_behind_a_hole_is_compared(void **state)
 }
 
 /* It reads as a hole does, and is none. */
-static void space_that_was_never_written_is_freed(void **state)
+static void space_that_was_never_written_is_freed(void **)
 {
-	(void)state;
 	int fd = open(name_of(&b, "disk"), O_WRONLY | O_CREAT, 0600);
 	assert_int_equal(fallocate(fd, 0, 0, GRAINS * GRAIN), 0);
 	close(fd);
@@ -99,9 +94,8 @@ static bool resync_punches(void)
 }
 
 /* That would hold up all reads and writes of the file. */
-static void a_hole_is_not_punched_again(void **state)
+static void a_hole_is_not_punched_again(void **)
 {
-	(void)state;
 	fill(&b, "disk", 0, 1, 'b');
 	fill(&a, "disk", GRAINS - 1, 1, 'a');
 	assert_true(resync_punches());
@@ -109,10 +103,9 @@ static void a_hole_is_not_punched_again(void **state)
 }
 
 /* A takeover compares the times of images to find those that were written last. */
-static void a_punched_file_gets_the_time_of_the_source(void **state)
+static void a_punched_file_gets_the_time_of_the_source(void **)
 {
 	const struct timespec long_ago[2] = {{.tv_sec = 7}, {.tv_sec = 7}};
-	(void)state;
 	fill(&a, "disk", 0, 1, 'a');
 	assert_int_equal(truncate(name_of(&a, "disk"), GRAINS * GRAIN), 0);
 	resync(false);
@@ -127,13 +120,12 @@ static void a_punched_file_gets_the_time_of_the_source(void **state)
 }
 
 /* QEMU never closes a backing file. */
-static void an_open_file_gets_the_time_of_the_source(void **state)
+static void an_open_file_gets_the_time_of_the_source(void **)
 {
 	const struct timespec long_ago[2] = {{.tv_sec = 7}, {.tv_sec = 7}};
 	struct store *store = a.path.store;
 	struct store_inode *inode;
 	struct stat st;
-	(void)state;
 	fill(&a, "disk", 0, 1, 'a');
 	assert_int_equal(utimensat(AT_FDCWD, name_of(&a, "disk"), long_ago, 0), 0);
 	assert_int_equal(store_lookup(store, store_root(store), "disk", &inode, &st), 0);

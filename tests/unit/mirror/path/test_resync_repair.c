@@ -27,9 +27,8 @@ static void both_ends_fail(struct frame_header *h)
 }
 
 /* A resync of equal disks has nothing left to do but the repair, which has not begun. */
-static int begin(void **state)
+static int begin(void **)
 {
-	(void)state;
 	fill(&a, "disk", 0, LAST + 1, 'd');
 	fill(&b, "disk", 0, LAST + 1, 'd');
 	failed = false;
@@ -41,9 +40,8 @@ static int begin(void **state)
 	return 0;
 }
 
-static int end(void **state)
+static int end(void **)
 {
-	(void)state;
 	resync_limit(&a.path, 0);
 	end_streams();
 	return 0;
@@ -56,25 +54,22 @@ static void is_completed(void)
 	assert_int_equal(at(&b, "disk", LAST), 'd');
 }
 
-static void reads_nothing_between(void **state)
+static void reads_nothing_between(void **)
 {
-	(void)state;
 	is_completed();
 	assert_int_equal(b.hashed, 2);
 }
 
-static void sends_what_differs(void **state)
+static void sends_what_differs(void **)
 {
-	(void)state;
 	fill(&b, "disk", 0, 1, 'd');
 	is_completed();
 	assert_int_equal(a.path.resync->sent_bytes, GRAIN);
 }
 
 /* As if there had been no memory for it. A later failure must not begin one. */
-static void all_between_without_a_map(void **state)
+static void all_between_without_a_map(void **)
 {
-	(void)state;
 	store_map_free(a.path.resync->repairs.failed);
 	a.path.resync->repairs.failed = NULL;
 	target_lacks(1);
@@ -82,17 +77,15 @@ static void all_between_without_a_map(void **state)
 	assert_int_equal(b.hashed, LAST + 1);
 }
 
-static void add_up(void *sum, uint64_t file, uint64_t start, uint64_t end)
+static void add_up(void *sum, [[maybe_unused]] uint64_t file, uint64_t start, uint64_t end)
 {
-	(void)file;
 	*(uint64_t *)sum += end - start;
 }
 
 /* An interrupted resync compares that. */
-static void stage_names_nothing_between(void **state)
+static void stage_names_nothing_between(void **)
 {
 	uint64_t named = 0;
-	(void)state;
 	a.path.changes->map = store_map_new(1, 1, 200);
 	repair_mark_dirty(&a.path);
 	store_map_each(a.path.changes->map, add_up, &named);
@@ -110,9 +103,8 @@ static void grows_on_both(struct frame_header *h)
 }
 
 /* Hashes are of whole grains: it can't go on where the file has ended. */
-static void file_grows_meanwhile(void **state)
+static void file_grows_meanwhile(void **)
 {
-	(void)state;
 	assert_int_equal(truncate(name_of(&a, "disk"), LAST * GRAIN + 5), 0);
 	b.on_frame = grows_on_both;
 	is_completed();
@@ -124,9 +116,8 @@ static void fails_again(struct frame_header *h)
 		target_lacks(0);
 }
 
-static void round_ends_at_a_failure(void **state)
+static void round_ends_at_a_failure(void **)
 {
-	(void)state;
 	b.on_frame = fails_again;
 	STEPS_UNTIL(a.path.resync->sent_bytes > 0 && a.path.resync->repairs.running == 0);
 	assert_int_equal(at(&b, "disk", LAST), 'o');
@@ -142,17 +133,15 @@ static void limit_holds_it(void)
 	assert_int_equal(b.hashed, 0);
 }
 
-static void waits_for_the_limit(void **state)
+static void waits_for_the_limit(void **)
 {
-	(void)state;
 	limit_holds_it();
 	resync_limit(&a.path, 0);
 	is_completed();
 }
 
-static void stream_ends_while_it_waits(void **state)
+static void stream_ends_while_it_waits(void **)
 {
-	(void)state;
 	limit_holds_it();
 	data_path_end_stream(&a.path);
 	bool repairing = path_repairing(&a.path);
@@ -161,9 +150,8 @@ static void stream_ends_while_it_waits(void **state)
 }
 
 /* Else the next resync would have to wait for what a pair has repaired. */
-static void limit_counts_only_in_a_resync(void **state)
+static void limit_counts_only_in_a_resync(void **)
 {
-	(void)state;
 	is_completed();
 	resync_limit(&a.path, 1);
 	target_lacks(1);
@@ -172,11 +160,10 @@ static void limit_counts_only_in_a_resync(void **state)
 	assert_int_equal(pace_next_ns(&a.path.resync->pace), 0);
 }
 
-static void no_eta_without_space(void **state)
+static void no_eta_without_space(void **)
 {
 	struct speed speed = {.began_ns = vt_boottime_ns() - 5000000000u};
 	struct path_progress p = {.total_bytes = 2 * PATH_BATCH, .done_bytes = PATH_BATCH};
-	(void)state;
 	vt_rate_note(&speed.rate, speed.began_ns, 0);
 	vt_rate_note(&speed.rate, vt_boottime_ns(), p.done_bytes);
 	speed_estimate(&speed, &p);

@@ -24,9 +24,8 @@ static struct store_inode inode;
 static int answer;
 static bool answered;
 
-static void done(struct path_op *op, int res)
+static void done(struct path_op *, int res)
 {
-	(void)op;
 	answer = res;
 	answered = true;
 }
@@ -41,11 +40,10 @@ static void run(void)
 }
 
 /* A file whose "direct" descriptor is an ordinary one: it takes whatever the test says. */
-static int setup(void **state)
+static int setup(void **)
 {
 	static uint8_t bytes[FILE_SIZE];
 	char name[] = "/tmp/vmtwin-test-rw-XXXXXX";
-	(void)state;
 	for (size_t i = 0; i < sizeof bytes; i++)
 		bytes[i] = (uint8_t)(i * 7 + i / 256);
 	int fd = mkstemp(name);
@@ -66,9 +64,8 @@ static int setup(void **state)
 	return data_path_open_parts(&path);
 }
 
-static int teardown(void **state)
+static int teardown(void **)
 {
-	(void)state;
 	data_path_stop_parts(&path);
 	data_path_free_parts(&path);
 	close(inode.buffered_fd);
@@ -77,7 +74,7 @@ static int teardown(void **state)
 
 /* A direct write that the file system refuses takes the alignment away from all, reads in flight
  * too. */
-static void alignment_goes_during_a_read(void **state)
+static void alignment_goes_during_a_read(void **)
 {
 	static uint8_t mem[FILE_SIZE];
 	struct pool_buf buf = {.mem = mem};
@@ -86,7 +83,6 @@ static void alignment_goes_during_a_read(void **state)
 			     .buf = &buf,
 			     .offset = 700,
 			     .length = 1000};
-	(void)state;
 	local_read(&op, done);
 	inode.align = 0;
 	run();
@@ -96,12 +92,11 @@ static void alignment_goes_during_a_read(void **state)
 }
 
 /* Any user who may read a file can ask for this. */
-static void read_at_the_last_place(void **state)
+static void read_at_the_last_place(void **)
 {
 	static uint8_t mem[FILE_SIZE];
 	struct pool_buf buf = {.mem = mem};
 	struct path_op op = {.path = &path, .inode = &inode, .buf = &buf};
-	(void)state;
 	inode.fd = inode.buffered_fd;
 	for (uint64_t length = 1; length <= 4096; length += 4095)
 		for (uint64_t back = length; back < 9000; back += 511) {
@@ -118,14 +113,12 @@ static void read_at_the_last_place(void **state)
 	assert_false(path_unreadable(-EINVAL)); /* the request's own fault */
 }
 
-static void ignore_timer(struct ring_timer *t)
+static void ignore_timer(struct ring_timer *)
 {
-	(void)t;
 }
 
-static void batch_done(struct path_op *batch)
+static void batch_done(struct path_op *)
 {
-	(void)batch;
 	answered = true;
 }
 
@@ -142,9 +135,8 @@ static void read_for_the_peer(enum path_policy policy)
 }
 
 /* The only good copy is not given up for a place that nobody may ever need. */
-static void unreadable_place(void **state)
+static void unreadable_place(void **)
 {
-	(void)state;
 	char name[32];
 	snprintf(name, sizeof name, "/proc/self/fd/%d", inode.buffered_fd);
 	int fd = open(name, O_WRONLY); /* its reads fail */
@@ -173,10 +165,9 @@ static void unreadable_place(void **state)
 }
 
 /* A resync's target takes disk space early only from what is plenty, whoever else does so. */
-static void space_is_left(void **state)
+static void space_is_left(void **)
 {
 	struct statvfs fs;
-	(void)state;
 	assert_int_equal(fstatvfs(inode.buffered_fd, &fs), 0);
 	uint64_t left = (uint64_t)fs.f_blocks * fs.f_frsize / 20;
 	uint64_t free_bytes = (uint64_t)fs.f_bavail * fs.f_frsize;
@@ -207,11 +198,10 @@ static void space_is_left(void **state)
 }
 
 /* The answer would come when the punching has ended, and the worker has only this thread. */
-static void nobody_asks_while_a_hole_is_punched(void **state)
+static void nobody_asks_while_a_hole_is_punched(void **)
 {
 	struct path_op op = {.path = &path, .inode = &inode, .length = 1};
 	const uint64_t beyond = 1u << 30;
-	(void)state;
 	op.zero_mode = FALLOC_FL_PUNCH_HOLE | FALLOC_FL_KEEP_SIZE;
 	inode.fd = inode.buffered_fd;
 	local_zero(&op, done);

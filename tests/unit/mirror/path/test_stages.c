@@ -22,7 +22,7 @@ static bool worker_starts(struct side *s)
 	const struct core_durable durable = {.map_base = base,
 					     .standing = s == &a ? CORE_SOLO : CORE_SYNCING};
 	struct changes *changes;
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	char meta[64];
 	snprintf(meta, sizeof meta, "%s/%c", top, s == &a ? 'a' : 'b');
 	mkdir(meta, 0700);
@@ -108,9 +108,8 @@ static void stage(void)
 	stage_until(STAGE_NONE);
 }
 
-static int begin(void **state)
+static int begin(void **)
 {
-	(void)state;
 	base += 10; /* no map of before counts */
 	unlink(name_of(&b, "disk"));
 	fill(&a, "disk", 0, GRAINS, 'd');
@@ -119,9 +118,8 @@ static int begin(void **state)
 	return 0;
 }
 
-static int end(void **state)
+static int end(void **)
 {
-	(void)state;
 	lose_link();
 	changes_free(&a.path);
 	changes_free(&b.path);
@@ -165,27 +163,24 @@ static struct store_inode *inode_of(const char *file)
 
 /* ---- who is interrupted ---- */
 
-static void link_is_lost(void **state)
+static void link_is_lost(void **)
 {
-	(void)state;
 	half_done();
 	lose_link();
 	ends(true);
 	assert_true(a.path.resync->total_bytes <= GRAINS / 4 * 3 * GRAIN);
 }
 
-static void source_crashes(void **state)
+static void source_crashes(void **)
 {
-	(void)state;
 	half_done();
 	crash_and_start(&a);
 	ends(true);
 	assert_true(a.path.resync->total_bytes <= GRAINS / 4 * 3 * GRAIN);
 }
 
-static void target_crashes(void **state)
+static void target_crashes(void **)
 {
-	(void)state;
 	half_done();
 	crash_and_start(&b);
 	ends(true);
@@ -193,9 +188,8 @@ static void target_crashes(void **state)
 }
 
 /* Each resync gives the target's map a new file. */
-static void target_crashes_again(void **state)
+static void target_crashes_again(void **)
 {
-	(void)state;
 	half_done();
 	crash_and_start(&b);
 	resync_begins(true);
@@ -204,9 +198,8 @@ static void target_crashes_again(void **state)
 	ends(true);
 }
 
-static void one_after_the_other(void **state)
+static void one_after_the_other(void **)
 {
-	(void)state;
 	half_done();
 	crashes(&b);
 	lose_link();
@@ -215,9 +208,8 @@ static void one_after_the_other(void **state)
 	ends(true);
 }
 
-static void both_at_once(void **state)
+static void both_at_once(void **)
 {
-	(void)state;
 	half_done();
 	crashes(&a);
 	crash_and_start(&b);
@@ -227,9 +219,8 @@ static void both_at_once(void **state)
 	ends(false);
 }
 
-static void target_crashes_before_a_stage(void **state)
+static void target_crashes_before_a_stage(void **)
 {
-	(void)state;
 	resync_begins(false);
 	copy_until(1);
 	crashes(&b);
@@ -262,9 +253,8 @@ static void gets_to(enum stage_step step_of_it)
 	assert_int_equal(a.path.resync->source->stage.step, step_of_it);
 }
 
-static void each_step_is_durable_before_the_next(void **state)
+static void each_step_is_durable_before_the_next(void **)
 {
-	(void)state;
 	half_done();
 	struct stage *stage = &a.path.resync->source->stage;
 	settles();
@@ -296,9 +286,8 @@ static void sent_unnamed(uint64_t grain)
 	fill(&a, "disk", grain, 1, 'd');
 }
 
-static void target_names_what_it_got(void **state)
+static void target_names_what_it_got(void **)
 {
-	(void)state;
 	half_done();
 	sent_unnamed(107);
 	stage();
@@ -311,9 +300,8 @@ static void target_names_what_it_got(void **state)
 	assert_int_equal(at(&b, "disk", 9), 'd');
 }
 
-static void target_is_of_an_earlier_stage(void **state)
+static void target_is_of_an_earlier_stage(void **)
 {
-	(void)state;
 	half_done();
 	struct core_stage_note earlier = store_map_stage(b.path.changes->map);
 	stage();
@@ -324,9 +312,8 @@ static void target_is_of_an_earlier_stage(void **state)
 
 /* ---- what is not done at a stage ---- */
 
-static void batches_under_way(void **state)
+static void batches_under_way(void **)
 {
-	(void)state;
 	resync_begins(false);
 	copy_some();
 	stage();
@@ -335,9 +322,8 @@ static void batches_under_way(void **state)
 	ends(false);
 }
 
-static void writes_under_way(void **state)
+static void writes_under_way(void **)
 {
-	(void)state;
 	half_done();
 	struct path_op write = {.path = &a.path,
 				.frame = FRAME_WRITE,
@@ -355,9 +341,8 @@ static void writes_under_way(void **state)
 	assert_int_equal(at(&b, "disk", 107), 'w');
 }
 
-static void waiting_repairs(void **state)
+static void waiting_repairs(void **)
 {
-	(void)state;
 	half_done();
 	repair_range(&a.path, inode_of("disk"), 107 * GRAIN, 1);
 	ring_timer_cancel(a.path.ring, &a.path.resync->repairs.timer);
@@ -369,18 +354,16 @@ static void waiting_repairs(void **state)
 }
 
 /* Instead of the C library's. */
-int fstatvfs(int fd, struct statvfs *fs)
+int fstatvfs([[maybe_unused]] int fd, struct statvfs *fs)
 {
-	(void)fd;
 	*fs = (struct statvfs){.f_frsize = 4096,
 			       .f_blocks = 1u << 30,
 			       .f_bavail = full ? 0 : 1u << 29};
 	return 0;
 }
 
-static void target_has_no_space_for_its_map(void **state)
+static void target_has_no_space_for_its_map(void **)
 {
-	(void)state;
 	resync_begins(false);
 	copy_until(1);
 	full = true;
@@ -393,9 +376,8 @@ static void target_has_no_space_for_its_map(void **state)
 }
 
 /* Only the map knows of it. */
-static void no_stage_after_a_write_that_was_given_up(void **state)
+static void no_stage_after_a_write_that_was_given_up(void **)
 {
-	(void)state;
 	resync_begins(false);
 	a.path.resumable = false;
 	a.path.resync->source->stage.due_ns = 1;
@@ -410,11 +392,10 @@ static void repair_runs(int more)
 }
 
 /* A preallocated file was compared, which leaves holes. Its space comes at the very end. */
-static void space_is_still_due(void **state)
+static void space_is_still_due(void **)
 {
 	const uint64_t size = 32 * GRAIN;
 	struct stat st;
-	(void)state;
 	int fd = open(name_of(&a, "other"), O_WRONLY | O_CREAT, 0600);
 	assert_int_equal(fallocate(fd, 0, 0, (off_t)size), 0);
 	close(fd);
@@ -438,10 +419,9 @@ static void space_is_still_due(void **state)
 }
 
 /* More than is named again at once: nothing is forgotten. */
-static void too_much_is_left(void **state)
+static void too_much_is_left(void **)
 {
 	const uint64_t spots = 70000;
-	(void)state;
 	fill(&a, "other", 2 * spots, 1, 'o');
 	resync_begins(false);
 	hold(false);

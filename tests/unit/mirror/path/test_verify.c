@@ -63,9 +63,8 @@ bool link_is_up(const struct link *link)
 	return link->up;
 }
 
-size_t link_backlog(const struct link *link)
+size_t link_backlog(const struct link *)
 {
-	(void)link;
 	return 0;
 }
 
@@ -160,18 +159,16 @@ static struct store_inode *disk(struct data_path *path)
 	return inode;
 }
 
-static bool record(void *ctx, bool now)
+static bool record(void *, bool now)
 {
 	bool was = flawed;
-	(void)ctx;
 	flaws += now && !was;
 	flawed = now;
 	return was == now; /* as a disk, it is not done at once */
 }
 
-static void ignore(struct ring_timer *timer)
+static void ignore(struct ring_timer *)
 {
-	(void)timer;
 }
 
 /* The stream was broken for one. The tests go on as if it had been made. */
@@ -181,9 +178,8 @@ static void resync_is_due(void)
 	flawed = here.broken = verify->flawed = false;
 }
 
-static int setup(void **state)
+static int setup(void **)
 {
-	(void)state;
 	if (ring_open(&ring, 64) < 0)
 		return -1;
 	open_path(&here, 0);
@@ -200,10 +196,9 @@ static int setup(void **state)
 	return 0;
 }
 
-static int teardown(void **state)
+static int teardown(void **)
 {
 	char command[200];
-	(void)state;
 	verify_stop(verify, "the test ends");
 	verify_free(verify);
 	snprintf(command, sizeof command, "rm -rf %s %s %s.replaced", home[0], home[1], home[0]);
@@ -222,7 +217,7 @@ static void round_of(bool later)
 static struct verify_status run_to_end(void)
 {
 	char dir[64];
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	struct verify_status look;
 	snprintf(dir, sizeof dir, "%s.replaced/%u", home[0], ++runs);
 	const struct verify_config config = {.keep_dir = dir, .peer = "h2"};
@@ -242,22 +237,20 @@ static struct verify_status compare_both(void)
 	return look;
 }
 
-static void equal(void **state)
+static void equal(void **)
 {
-	(void)state;
 	struct verify_status look = compare_both();
 	assert_int_equal(look.findings, 0);
 	assert_true(look.done_bytes == SIZE && look.total_bytes == SIZE);
 	assert_int_equal(look.names, 2); /* the top and the disk */
 }
 
-static void one_byte(void **state)
+static void one_byte(void **)
 {
 	const off_t at = PATH_GRAIN + 77;
 	const uint8_t wrong = 9;
 	uint8_t kept = 0;
 	char name[64];
-	(void)state;
 	byte_at(1, at, &wrong);
 	assert_int_equal(compare_both().findings, 1);
 	const struct verify_finding *f = verify_finding(verify, 0);
@@ -322,14 +315,13 @@ static void write_byte(struct store_inode *inode, uint8_t with)
 }
 
 /* The same page is written all the time, and the target is always behind. */
-static void writes_in_flight(void **state)
+static void writes_in_flight(void **)
 {
 	struct store_inode *inode = disk(&here);
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	struct verify_status look;
 	const struct verify_config config = {.keep_dir = "", .peer = "h2"};
 	uint64_t until = vt_boottime_ns() + LIMIT_NS;
-	(void)state;
 	for (int run = 0; run < 20; run++) {
 		assert_int_equal(verify_start(&verify, &here, &config, &fail), 0);
 		unsigned i = 0;
@@ -348,13 +340,12 @@ static void writes_in_flight(void **state)
 }
 
 /* What is asked on a link that breaks is asked again. */
-static void broken_link(void **state)
+static void broken_link(void **)
 {
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	struct verify_status look;
 	const struct verify_config config = {.keep_dir = "", .peer = "h2"};
 	uint64_t until = vt_boottime_ns() + LIMIT_NS;
-	(void)state;
 	assert_int_equal(verify_start(&verify, &here, &config, &fail), 0);
 	while (!ends[1].first && vt_boottime_ns() < until)
 		round_of(true);
@@ -374,9 +365,8 @@ static void broken_link(void **state)
 }
 
 /* Even the unit's directory: nothing can be compared then. */
-static void unreadable_copy(void **state)
+static void unreadable_copy(void **)
 {
-	(void)state;
 	loses_names = true;
 	struct verify_status look = run_to_end();
 	loses_names = false;
@@ -409,7 +399,7 @@ static struct letter *take_letter(struct link *end)
 static void start_run(void)
 {
 	static char dir[64];
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	uint64_t until = vt_boottime_ns() + LIMIT_NS;
 	snprintf(dir, sizeof dir, "%s.replaced/%u", home[0], ++runs);
 	const struct verify_config config = {.keep_dir = dir, .peer = "h2"};
@@ -432,10 +422,9 @@ static struct verify_status wait_for_end(void)
 }
 
 /* It says that the grains are the same, and they were. */
-static void answer_of_an_earlier_run(void **state)
+static void answer_of_an_earlier_run(void **)
 {
 	const uint8_t right = byte_at(0, 5, NULL), wrong = right ^ 1;
-	(void)state;
 	start_run();
 	run_until(&ends[0], FRAME_FOUND, COMPARE_GRAINS);
 	struct letter *late = take_letter(&ends[0]);
@@ -453,9 +442,8 @@ static void answer_of_an_earlier_run(void **state)
 }
 
 /* What the target can't open for a moment is no damage. */
-static void shortage(void **state)
+static void shortage(void **)
 {
-	(void)state;
 	for (uint64_t file = 1; file <= 2; file++) { /* names, content */
 		fault.error = -EMFILE;
 		fault.count = 6;
@@ -465,9 +453,8 @@ static void shortage(void **state)
 	}
 }
 
-static void lost_question(void **state)
+static void lost_question(void **)
 {
-	(void)state;
 	start_run();
 	run_until(&ends[1], FRAME_CHECK, COMPARE_GRAINS);
 	free(take_letter(&ends[1]));
@@ -484,17 +471,15 @@ static void lost_question(void **state)
 	assert_int_equal(wait_for_end().state, VERIFY_ENDED);
 }
 
-static void hold(struct path_op *op)
+static void hold(struct path_op *)
 {
-	(void)op;
 }
 
 /* The target has a write already that this disk takes long for. */
-static void slow_write(void **state)
+static void slow_write(void **)
 {
 	const uint8_t written = byte_at(0, 5, NULL) ^ 1;
 	struct path_op *op = path_op_get(&here);
-	(void)state;
 	op->inode = disk(&here);
 	op->start = hold;
 	path_wait_range(op, path_key(op->inode), 0, RANGE_PAGE);
@@ -512,11 +497,10 @@ static void slow_write(void **state)
 }
 
 /* The link breaks when the bytes are to be sent: they are sent when it is up again. */
-static void link_breaks_in_repair(void **state)
+static void link_breaks_in_repair(void **)
 {
 	const uint8_t right = byte_at(0, 5, NULL), wrong = right ^ 1;
 	struct store_inode *inode = disk(&here);
-	(void)state;
 	byte_at(1, 5, &wrong);
 	start_run();
 	run_until(&ends[0], FRAME_FOUND, COMPARE_BYTES);
@@ -542,10 +526,9 @@ static void link_breaks_in_repair(void **state)
 }
 
 /* The target is not called whole between them. */
-static void several_flaws(void **state)
+static void several_flaws(void **)
 {
 	const uint8_t wrong = 0xee;
-	(void)state;
 	for (off_t at = RANGE_PAGE; at < SIZE; at += PATH_GRAIN)
 		byte_at(1, at, &wrong);
 	flaws = 0;
@@ -553,10 +536,9 @@ static void several_flaws(void **state)
 	assert_true(flaws == 1 && !flawed);
 }
 
-static void stopped_in_repair(void **state)
+static void stopped_in_repair(void **)
 {
 	const uint8_t right = byte_at(0, 5, NULL), wrong = right ^ 1;
-	(void)state;
 	byte_at(1, 5, &wrong);
 	start_run();
 	run_until(&ends[0], FRAME_FOUND, COMPARE_STATE);
@@ -584,9 +566,8 @@ static void make_sub(struct data_path *path, int i)
 }
 
 /* Names that can't be read there are neither missing nor the same. */
-static void unreadable_names(void **state)
+static void unreadable_names(void **)
 {
-	(void)state;
 	make_sub(&here, 0);
 	make_sub(&there, 1);
 	assert_int_equal(compare_both().findings, 0);
@@ -604,11 +585,10 @@ static void unreadable_names(void **state)
 	resync_is_due();
 }
 
-static void refusals(void **state)
+static void refusals(void **)
 {
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	const struct verify_config config = {.keep_dir = "", .peer = "h2"};
-	(void)state;
 	here.policy = PATH_SOLO;
 	assert_int_equal(verify_start(&verify, &here, &config, &fail), -ENOTCONN);
 	here.policy = PATH_PAIR;

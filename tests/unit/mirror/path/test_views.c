@@ -33,9 +33,8 @@ ssize_t pread(int fd, void *out, size_t length, off_t offset)
 	return syscall(SYS_pread64, fd, out, length, offset);
 }
 
-static bool is_fit(void *ctx)
+static bool is_fit(void *)
 {
-	(void)ctx;
 	return fit;
 }
 
@@ -163,11 +162,10 @@ static void assert_as_at_moment(void)
 }
 
 /* Every third run of grains is a hole. */
-static int setup(void **state)
+static int setup(void **)
 {
 	const struct metaop_op op = {.kind = METAOP_CREATE, .mode = S_IFREG | 0600, .name = "disk"};
 	struct stat st;
-	(void)state;
 	path = (struct data_path){.policy = PATH_SOLO};
 	strcpy(home, "/var/tmp/vmtwin-test-views-XXXXXX");
 	assert_int_equal(path_begin(&path, home, 4), 0);
@@ -191,9 +189,8 @@ static int setup(void **state)
 	return 0;
 }
 
-static int teardown(void **state)
+static int teardown(void **)
 {
-	(void)state;
 	views_end(&path, VIEW_STOPS);
 	while (path_ops_in_use(&path))
 		step();
@@ -233,25 +230,22 @@ static void overwrite_now(void)
 	finish();
 }
 
-static void a_write_may_come_during_a_read(void **state)
+static void a_write_may_come_during_a_read(void **)
 {
-	(void)state;
 	before_read = overwrite_now;
 	assert_as_at_moment();
 	assert_null(before_read);
 }
 
-static void a_read_may_come_during_a_save(void **state)
+static void a_read_may_come_during_a_save(void **)
 {
-	(void)state;
 	before_read = assert_as_at_moment;
 	overwrite_now();
 	assert_null(before_read);
 }
 
-static void a_grain_is_saved_once(void **state)
+static void a_grain_is_saved_once(void **)
 {
-	(void)state;
 	overwrite_now();
 	change(8192, 4096, false);
 	run_disk();
@@ -259,9 +253,8 @@ static void a_grain_is_saved_once(void **state)
 	assert_false(has_news(server));
 }
 
-static void many_writes_wait_their_turn(void **state)
+static void many_writes_wait_their_turn(void **)
 {
-	(void)state;
 	for (unsigned i = 0; i < 600; i++)
 		change(i * 4096ull, 512, false);
 	finish();
@@ -278,24 +271,21 @@ static void assert_ends(enum view_kind why)
 	assert_int_equal(recv(server, &(char){0}, 1, MSG_DONTWAIT), 0);
 }
 
-static void a_slow_server_loses_its_view(void **state)
+static void a_slow_server_loses_its_view(void **)
 {
-	(void)state;
 	change(0, 4096, false);
 	assert_ends(VIEW_SLOW);
 }
 
-static void a_truncation_does_not_hold_the_thread(void **state)
+static void a_truncation_does_not_hold_the_thread(void **)
 {
-	(void)state;
 	cut(0);
 	assert_int_equal(under_way, 1);
 	assert_ends(VIEW_SLOW);
 }
 
-static void long_waits_add_up(void **state)
+static void long_waits_add_up(void **)
 {
-	(void)state;
 	change(0, 512, false);
 	newest->view.since_ns -= 6000 * VT_NS_PER_MS;
 	serve();
@@ -304,26 +294,23 @@ static void long_waits_add_up(void **state)
 	assert_int_equal(hear(server).kind, VIEW_SLOW);
 }
 
-static void a_resync_ends_it(void **state)
+static void a_resync_ends_it(void **)
 {
-	(void)state;
 	change(0, 4096, false);
 	data_path_start_target(&path);
 	assert_ends(VIEW_RESYNC);
 }
 
-static void a_dead_server_holds_nothing_up(void **state)
+static void a_dead_server_holds_nothing_up(void **)
 {
-	(void)state;
 	change(0, 4096, false);
 	shutdown(server, SHUT_RDWR);
 	run_disk();
 	assert_int_equal(under_way, 0);
 }
 
-static void the_moment_lies_between_two_writes(void **state)
+static void the_moment_lies_between_two_writes(void **)
 {
-	(void)state;
 	change(0, 4096, false);
 	int second = connect_view();
 	change(VIEW_GRAIN, 4096, false);
@@ -352,9 +339,8 @@ static void assert_refused(enum view_kind why)
 	step();
 }
 
-static void only_a_whole_copy_has_one(void **state)
+static void only_a_whole_copy_has_one(void **)
 {
-	(void)state;
 	fit = false;
 	assert_refused(VIEW_UNFIT);
 	fit = true;

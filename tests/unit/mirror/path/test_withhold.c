@@ -12,22 +12,19 @@ static unsigned asked, answered;
 
 /* Instead of libfuse's: the guest's answer. */
 
-void *fuse_req_userdata(fuse_req_t req)
+void *fuse_req_userdata([[maybe_unused]] fuse_req_t req)
 {
-	(void)req;
 	return &a.path;
 }
 
-const struct fuse_ctx *fuse_req_ctx(fuse_req_t req)
+const struct fuse_ctx *fuse_req_ctx([[maybe_unused]] fuse_req_t req)
 {
 	static const struct fuse_ctx root;
-	(void)req;
 	return &root;
 }
 
-int fuse_reply_err(fuse_req_t req, int err)
+int fuse_reply_err([[maybe_unused]] fuse_req_t req, int err)
 {
-	(void)req;
 	assert_int_equal(err, 0);
 	answered++;
 	return 0;
@@ -66,7 +63,7 @@ enum request { WRITES, RESERVES, FLUSHES, CREATES, CLOSES, EMPTIES };
 
 static void guest(enum request what, const char *name, uint64_t grain, char with)
 {
-	struct fuse_file_info fi = {0};
+	struct fuse_file_info fi = {};
 	struct store_inode *inode = what == CREATES ? NULL : find(name);
 	struct pool_buf *buf = pool_get(a.path.pool, false);
 	fuse_ino_t ino = (fuse_ino_t)(uintptr_t)inode;
@@ -104,9 +101,8 @@ static void same(const char *file)
 
 /* ---- tests ---- */
 
-static int begin(void **state)
+static int begin(void **)
 {
-	(void)state;
 	a.path.front = &front;
 	front.path = &a.path;
 	front_open_ops(&ops);
@@ -136,9 +132,8 @@ static void ends(void)
 	same("other");
 }
 
-static void while_the_source_reads(void **state)
+static void while_the_source_reads(void **)
 {
-	(void)state;
 	guest(WRITES, "disk", 1, 'x');
 	guest(RESERVES, "disk", 20, 0);
 	guest(FLUSHES, "disk", 0, 0);
@@ -151,9 +146,8 @@ static void while_the_source_reads(void **state)
 }
 
 /* Sizes were read before, and a new file is not among those that are compared. */
-static void while_the_target_takes_over(void **state)
+static void while_the_target_takes_over(void **)
 {
-	(void)state;
 	tree_is_read();
 	guest(WRITES, "disk", 2, 'y');
 	guest(WRITES, "other", 12, 'g');
@@ -175,9 +169,8 @@ static void while_the_target_takes_over(void **state)
 }
 
 /* Names may wait, and writes do not wait for them once the tree was read. */
-static void names_wait_for_the_source_only(void **state)
+static void names_wait_for_the_source_only(void **)
 {
-	(void)state;
 	guest(CREATES, "new", 0, 0);
 	for (unsigned i = 0; i < 20; i++)
 		step();
@@ -193,9 +186,8 @@ static void names_wait_for_the_source_only(void **state)
 }
 
 /* Each would take a place in the stream, and there are not many. */
-static void closing_sends_nothing(void **state)
+static void closing_sends_nothing(void **)
 {
-	(void)state;
 	tree_is_read();
 	uint64_t seq = a.path.next_seq;
 	for (unsigned i = 0; i < 8; i++) {
@@ -220,9 +212,8 @@ static void count_holes(struct frame_header *h)
 }
 
 /* The target's only thread would be busy for long if it had to free all at once. */
-static void large_file_is_cut_in_pieces(void **state)
+static void large_file_is_cut_in_pieces(void **)
 {
-	(void)state;
 	fill(&a, "disk", 0, 400, 'd');
 	tree_is_read();
 	b.on_frame = count_holes;
@@ -234,10 +225,9 @@ static void large_file_is_cut_in_pieces(void **state)
 	end_streams();
 }
 
-static void new_file_keeps_its_space(void **state)
+static void new_file_keeps_its_space(void **)
 {
 	struct stat st;
-	(void)state;
 	tree_is_read();
 	guest(CREATES, "new", 0, 0);
 	STEPS_UNTIL(answered == asked);
@@ -251,15 +241,13 @@ static void new_file_keeps_its_space(void **state)
 	unlink(name_of(&b, "new"));
 }
 
-static void drained(void *ctx)
+static void drained(void *)
 {
-	(void)ctx;
 }
 
 /* The VM is stopped: what the target still lacks is the resync's matter. */
-static void the_vm_stops(void **state)
+static void the_vm_stops(void **)
 {
-	(void)state;
 	tree_is_read();
 	guest(WRITES, "disk", 500, 'e');
 	STEPS_UNTIL(answered == asked);
@@ -281,9 +269,8 @@ static void slow_start(struct path_op *op)
 }
 
 /* If it were read before the write is done, both hosts would seem to have the same. */
-static void compared_when_all_is_written(void **state)
+static void compared_when_all_is_written(void **)
 {
-	(void)state;
 	tree_is_read();
 	struct path_op *op = path_op_get(&a.path);
 	op->inode = find("disk");
@@ -309,9 +296,8 @@ static void compared_when_all_is_written(void **state)
 }
 
 /* Nothing of the broken resync is left for the next one. */
-static void link_breaks(void **state)
+static void link_breaks(void **)
 {
-	(void)state;
 	guest(WRITES, "disk", 40, 'l');
 	STEPS_UNTIL(answered == asked);
 	data_path_link_down(&a.path);

@@ -54,16 +54,14 @@ static void reach(const struct step *step)
 	lives[life_count++] = step->to;
 }
 
-static int explore(void **state)
+static int explore(void **)
 {
-	(void)state;
 	each_step(reach);
 	return 0;
 }
 
-static void each_row_can_be_taken(void **state)
+static void each_row_can_be_taken(void **)
 {
-	(void)state;
 	for (unsigned t = 0; t < WRITE_TRANSITION_COUNT; t++)
 		if (!taken[t])
 			fail_msg("%s is never allowed", write_rows[t].name);
@@ -89,9 +87,8 @@ static void check_answer(const struct step *step)
 }
 
 /* S1: in a pair, only modes semi and async answer what was sent before the peer has written it. */
-static void no_answer_on_a_guess(void **state)
+static void no_answer_on_a_guess(void **)
 {
-	(void)state;
 	each_step(check_answer);
 }
 
@@ -108,21 +105,19 @@ static void check_local(const struct step *step)
 	assert_true(step->from.guest != GUEST_WAITING && step->from.guest != GUEST_NONE);
 }
 
-static void starts_when_allowed_and_ends_answered(void **state)
+static void starts_when_allowed_and_ends_answered(void **)
 {
-	(void)state;
 	each_step(check_local);
 }
 
-static void illegal_transition_ends_the_process(void **state)
+static void illegal_transition_ends_the_process(void **)
 {
 	struct write_life life = {.guest = GUEST_WAITING, .local = LOCAL_DONE, .peer = PEER_SENT};
 	int status;
-	(void)state;
 	pid_t child = fork();
 	assert_true(child >= 0);
 	if (child == 0) {
-		setrlimit(RLIMIT_CORE, &(struct rlimit){0});
+		setrlimit(RLIMIT_CORE, &(struct rlimit){});
 		write_take(&life, WRITE_ANSWERED_BY_BOTH, PATH_PAIR);
 		_exit(0);
 	}

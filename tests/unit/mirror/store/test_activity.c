@@ -47,9 +47,8 @@ static void renew(uint64_t id)
 	assert_int_equal(store_activity_name(meta), 0);
 }
 
-static int begin(void **state)
+static int begin(void **)
 {
-	(void)state;
 	strcpy(dir, "/tmp/vmtwin-log-XXXXXX");
 	assert_non_null(mkdtemp(dir));
 	snprintf(file, sizeof file, "%s/log", dir);
@@ -61,10 +60,9 @@ static int begin(void **state)
 	return 0;
 }
 
-static int end(void **state)
+static int end(void **)
 {
 	char command[128];
-	(void)state;
 	store_activity_free(log_);
 	close(fd);
 	close(meta);
@@ -76,10 +74,9 @@ static int end(void **state)
 
 static char text[4096];
 
-static void tell(void *ctx, uint64_t ino, uint64_t start, uint64_t stop)
+static void tell(void *, uint64_t ino, uint64_t start, uint64_t stop)
 {
 	size_t len = strlen(text);
-	(void)ctx;
 	if (stop == STORE_MAP_TO_END)
 		snprintf(text + len, sizeof text - len, "%d:all ", (int)ino);
 	else
@@ -103,14 +100,13 @@ static int read_it(struct vt_fail *fail)
 
 static const char *on_disk(void)
 {
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	assert_int_equal(read_it(&fail), 0);
 	return text;
 }
 
-static void a_region_counts_when_it_is_on_the_disk(void **state)
+static void a_region_counts_when_it_is_on_the_disk(void **)
 {
-	(void)state;
 	assert_string_equal(on_disk(), "");
 	assert_false(store_activity_touch(log_, 5, 9 * MIB, 9 * MIB + 1));
 	assert_false(store_activity_touch(log_, 5, 9 * MIB, 9 * MIB + 1));
@@ -124,11 +120,10 @@ static void a_region_counts_when_it_is_on_the_disk(void **state)
 }
 
 /* What came too late for a round is not on the disk after it. */
-static void a_round_brings_what_it_gathered(void **state)
+static void a_round_brings_what_it_gathered(void **)
 {
 	uint64_t offset;
 	size_t len;
-	(void)state;
 	store_activity_touch(log_, 5, 0, 1);
 	store_activity_gather(log_, &len, &offset);
 	assert_false(store_activity_touch(log_, 7, 0, 1));
@@ -137,9 +132,8 @@ static void a_round_brings_what_it_gathered(void **state)
 	assert_false(store_activity_touch(log_, 7, 0, 1));
 }
 
-static void a_file_or_all_of_them(void **state)
+static void a_file_or_all_of_them(void **)
 {
-	(void)state;
 	store_activity_touch(log_, 5, 4 * MIB, STORE_MAP_TO_END);
 	store();
 	assert_true(store_activity_touch(log_, 5, 0, MIB));
@@ -154,9 +148,8 @@ static void a_file_or_all_of_them(void **state)
 }
 
 /* A checkpoint: only what was touched since its flush began stays, and counts when it is stored. */
-static void the_next_log_has_what_was_touched_since(void **state)
+static void the_next_log_has_what_was_touched_since(void **)
 {
-	(void)state;
 	store_activity_touch(log_, 5, 0, 1);
 	store_activity_touch(log_, 6, 0, 1);
 	store_activity_touch(log_, 7, 0, STORE_MAP_TO_END);
@@ -185,9 +178,8 @@ static void the_next_log_has_what_was_touched_since(void **state)
 	assert_string_equal(on_disk(), "");
 }
 
-static void without_room_every_file_is_named(void **state)
+static void without_room_every_file_is_named(void **)
 {
-	(void)state;
 	uint64_t i = 0;
 	for (; !store_activity_is_long(log_);
 	     i++) /* neighbours are named with it, but few of the first */
@@ -206,7 +198,7 @@ static void without_room_every_file_is_named(void **state)
 
 static int with_byte(off_t at, uint8_t value)
 {
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	uint8_t was;
 	int f = open(file, O_RDWR);
 	assert_int_equal(pread(f, &was, 1, at), 1);
@@ -217,11 +209,10 @@ static int with_byte(off_t at, uint8_t value)
 	return rc;
 }
 
-static void what_is_damaged_counts_for_nothing(void **state)
+static void what_is_damaged_counts_for_nothing(void **)
 {
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	struct stat st;
-	(void)state;
 	store_activity_touch(log_, 5, 0, 1);
 	store();
 	assert_int_equal(stat(file, &st), 0);
@@ -238,12 +229,11 @@ static void what_is_damaged_counts_for_nothing(void **state)
 }
 
 /* A block of another log, whole as it is. */
-static void a_block_of_an_older_log_is_damage(void **state)
+static void a_block_of_an_older_log_is_damage(void **)
 {
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	struct activity_block block = {.id = ID + 4, .number = 1};
 	uint8_t bytes[SECTOR_SIZE];
-	(void)state;
 	activity_put_block(&block, bytes);
 	assert_int_equal(pwrite(fd, bytes, SECTOR_SIZE, SECTOR_SIZE), SECTOR_SIZE);
 	assert_int_equal(read_it(&fail), -EBADMSG);
@@ -255,12 +245,11 @@ static void a_block_of_an_older_log_is_damage(void **state)
 	assert_int_equal(read_it(&fail), -EBADMSG);
 }
 
-static void a_copy_of_it_counts_for_nothing(void **state)
+static void a_copy_of_it_counts_for_nothing(void **)
 {
 	char command[400];
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	struct store_activity *other = store_activity_new();
-	(void)state;
 	int at = store_activity_open(other, dir, HERE + 1, &fail);
 	assert_int_equal(at, -ESTALE);
 	store_activity_free(other);
@@ -273,11 +262,10 @@ static void a_copy_of_it_counts_for_nothing(void **state)
 }
 
 /* A guest that writes all over 64 GiB waits for few of the regions. */
-static void wide_image(void **state)
+static void wide_image(void **)
 {
 	const uint64_t regions = 16384, region = 4u << 20;
 	unsigned waits = 0;
-	(void)state;
 	for (uint64_t i = 0; i < regions; i++) {
 		uint64_t at = i * 6151 % regions * region;
 		if (store_activity_touch(log_, 7, at, at + 1))

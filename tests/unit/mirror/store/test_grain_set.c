@@ -5,11 +5,10 @@
 #include "tests/unit/unit.h"
 
 /* Enough for several blocks of memory, and for the table to grow. */
-static void has_what_was_added_and_nothing_else(void **state)
+static void has_what_was_added_and_nothing_else(void **)
 {
 	enum { FILES = 20, GRAINS = 64000, STEP = 37 };
-	struct undo_table set = {0};
-	(void)state;
+	struct undo_table set = {};
 	assert_false(undo_table_has(&set, 1, 0));
 	for (uint64_t inode = 0; inode < FILES; inode++)
 		for (uint64_t grain = inode; grain < GRAINS; grain += STEP)

@@ -23,9 +23,8 @@ static char dir[64], file[80];
 static struct store_map *map;
 static int fd;
 
-static int begin(void **state)
+static int begin(void **)
 {
-	(void)state;
 	struct vt_fail fail;
 	strcpy(dir, "/tmp/vmtwin-map-XXXXXX");
 	assert_non_null(mkdtemp(dir));
@@ -35,9 +34,8 @@ static int begin(void **state)
 	return store_map_create(map, &fd, dir, &fail);
 }
 
-static int end(void **state)
+static int end(void **)
 {
-	(void)state;
 	struct vt_fail fail;
 	store_map_free(map);
 	map = NULL;
@@ -50,10 +48,9 @@ static int end(void **state)
 
 static char named[4096];
 
-static void name_range(void *ctx, uint64_t id, uint64_t start, uint64_t stop)
+static void name_range(void *, uint64_t id, uint64_t start, uint64_t stop)
 {
 	size_t len = strlen(named);
-	(void)ctx;
 	if (stop == STORE_MAP_TO_END)
 		snprintf(named + len, sizeof named - len, "%d:%g-end ", (int)id,
 			 (double)start / (double)MIB);
@@ -81,16 +78,15 @@ static int reopen(struct vt_fail *fail)
 
 static void restart(void)
 {
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	assert_int_equal(store_map_store(map, fd), 0);
 	assert_int_equal(reopen(&fail), 0);
 }
 
 /* ---- what it says ---- */
 
-static void new_map_names_nothing(void **state)
+static void new_map_names_nothing(void **)
 {
-	(void)state;
 	restart();
 	assert_string_equal(all_named(), "");
 	assert_true(store_map_covers(map, ERA));
@@ -99,10 +95,9 @@ static void new_map_names_nothing(void **state)
 }
 
 /* After a clean stop only what was written is left, after a crash what surrounds it too. */
-static void exact_when_trimmed(void **state)
+static void exact_when_trimmed(void **)
 {
 	struct vt_fail fail;
-	(void)state;
 	store_map_add(map, 3, 5 * MIB, 5 * MIB + 4096);
 	restart();
 	assert_string_equal(all_named(), "3:4-8 ");
@@ -118,9 +113,8 @@ static void exact_when_trimmed(void **state)
 
 /* One round for all writes that begin together, none for those that come later to the same place.
  */
-static void neighbours_need_no_disk(void **state)
+static void neighbours_need_no_disk(void **)
 {
-	(void)state;
 	uint64_t first = store_map_add(map, 3, 0, 4096);
 	uint64_t second = store_map_add(map, 4, 0, 4096);
 	assert_true(first > store_map_stored_to(map));
@@ -149,9 +143,8 @@ static bool names(uint64_t id, uint64_t at)
 }
 
 /* What a shortened file had behind its new end would come back if it grew on one host. */
-static void tail_of_a_shortened_file(void **state)
+static void tail_of_a_shortened_file(void **)
 {
-	(void)state;
 	store_map_add(map, 3, 6 * MIB + 100, STORE_MAP_TO_END);
 	store_map_trim(map);
 	restart();
@@ -162,9 +155,8 @@ static void tail_of_a_shortened_file(void **state)
 }
 
 /* A power cut may come before the metadata has the new id. */
-static void moment_before_counts_too(void **state)
+static void moment_before_counts_too(void **)
 {
-	(void)state;
 	uint64_t ticket = store_map_rebase(map, ERA, 55);
 	assert_true(ticket > store_map_stored_to(map));
 	restart();
@@ -179,25 +171,23 @@ static void moment_before_counts_too(void **state)
 
 static void expect_refused(int rc, const char *text)
 {
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	assert_int_equal(reopen(&fail), rc);
 	assert_null(map);
 	assert_non_null(strstr(fail.text, text));
 	assert_non_null(strstr(fail.text, file));
 }
 
-static void no_map(void **state)
+static void no_map(void **)
 {
-	(void)state;
 	struct vt_fail fail;
 	assert_int_equal(store_map_remove(dir, &fail), 0);
 	assert_int_equal(store_map_remove(dir, &fail), 0);
 	expect_refused(-ENOENT, "No such file");
 }
 
-static void any_length_but_its_own(void **state)
+static void any_length_but_its_own(void **)
 {
-	(void)state;
 	off_t size = (off_t)store_map_size(map);
 	for (off_t len = 0; len <= size + MAPBLOCK_SIZE; len += MAPBLOCK_SIZE / 2) {
 		if (len == size)
@@ -218,9 +208,8 @@ static void flip(size_t at, unsigned bit)
 	close(f);
 }
 
-static void any_bit(void **state)
+static void any_bit(void **)
 {
-	(void)state;
 	store_map_add(map, 3, 0, 4096);
 	assert_int_equal(store_map_store(map, fd), 0);
 	size_t size = store_map_size(map);
@@ -235,9 +224,8 @@ static void any_bit(void **state)
 }
 
 /* A power cut while a change moved to another block has left it in both. */
-static void change_in_two_blocks(void **state)
+static void change_in_two_blocks(void **)
 {
-	(void)state;
 	uint8_t bytes[MAPBLOCK_SIZE];
 	struct mapblock_head head;
 	assert_int_equal(pread(fd, bytes, MAPBLOCK_SIZE, 0), MAPBLOCK_SIZE);
@@ -257,9 +245,8 @@ static void change_in_two_blocks(void **state)
 }
 
 /* A whole block that lies elsewhere, or that an older map left, is no part of this one. */
-static void blocks_of_others(void **state)
+static void blocks_of_others(void **)
 {
-	(void)state;
 	uint8_t one[MAPBLOCK_SIZE], other[MAPBLOCK_SIZE];
 	struct vt_fail fail;
 	assert_int_equal(pread(fd, one, MAPBLOCK_SIZE, MAPBLOCK_SIZE), MAPBLOCK_SIZE);
@@ -273,12 +260,11 @@ static void blocks_of_others(void **state)
 	expect_refused(-EBADMSG, "damaged");
 }
 
-static void no_regular_file(void **state)
+static void no_regular_file(void **)
 {
-	(void)state;
 	assert_int_equal(unlink(file), 0);
 	assert_int_equal(mkfifo(file, 0600), 0);
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	assert_true(reopen(&fail) < 0);
 	assert_int_equal(unlink(file), 0);
 	assert_int_equal(symlink("slot0", file), 0);
@@ -286,9 +272,8 @@ static void no_regular_file(void **state)
 }
 
 /* Whoever puts a store back from a backup of its files gives them other inode numbers. */
-static void copied_file(void **state)
+static void copied_file(void **)
 {
-	(void)state;
 	static uint8_t bytes[MAPBLOCK_SIZE * 64];
 	ssize_t size = pread(fd, bytes, sizeof bytes, 0);
 	assert_true(size > 0 && (size_t)size == store_map_size(map));
@@ -303,9 +288,8 @@ static void copied_file(void **state)
 }
 
 /* Inode numbers of a copied store are those of other files. */
-static void copied_store(void **state)
+static void copied_store(void **)
 {
-	(void)state;
 	char a[80], b[80];
 	uint64_t one, again, other;
 	snprintf(a, sizeof a, "%s/a", dir);
@@ -325,7 +309,7 @@ static void copied_store(void **state)
 	}
 	assert_int_equal(rmdir(a), 0);
 	assert_int_equal(store_place_of(a, &one), -ENOENT);
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	struct store_map *found = NULL;
 	int f = -1;
 	assert_int_equal(store_map_open(&found, &f, dir, PLACE + 1, &fail), -ESTALE);

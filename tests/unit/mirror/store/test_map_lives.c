@@ -72,7 +72,7 @@ static void store_all(struct life *l)
 
 static struct store_map *load(const struct life *l)
 {
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	struct store_map *map = NULL;
 	assert_int_equal(store_map_load(&map, l->file, store_map_size(l->map), 7, &fail), 0);
 	return map;
@@ -101,7 +101,7 @@ static void name_cells(void *ctx, uint64_t file, uint64_t start, uint64_t end)
 
 static void check(struct life *l)
 {
-	bool here[CELLS] = {0}, on_disk[CELLS] = {0};
+	bool here[CELLS] = {}, on_disk[CELLS] = {};
 	struct store_map *map = load(l);
 	store_map_each(map, name_cells, on_disk);
 	store_map_each(l->map, name_cells, here);
@@ -207,16 +207,14 @@ static void live(uint64_t seeds, uint32_t records, unsigned least_unnamed)
 	assert_true(100 * unnamed / (named + unnamed) >= least_unnamed);
 }
 
-static void random_lives(void **state)
+static void random_lives(void **)
 {
-	(void)state;
 	live(300, 90, 30);
 }
 
 /* Soon there is no room, and every file is named. */
-static void random_lives_without_room(void **state)
+static void random_lives_without_room(void **)
 {
-	(void)state;
 	live(300, 1, 2);
 }
 

@@ -108,9 +108,8 @@ static void step(struct store_map *map)
 	store_map_add(map, file, start, end);
 }
 
-static void same_as_each(void **state)
+static void same_as_each(void **)
 {
-	(void)state;
 	for (uint64_t seed = 1; seed <= 40; seed++) {
 		struct store_map *map = store_map_new(7, 1, 300);
 		rng = seed * 0x9e3779b97f4a7c15ull;
@@ -122,11 +121,10 @@ static void same_as_each(void **state)
 	}
 }
 
-static void every_file(void **state)
+static void every_file(void **)
 {
 	uint64_t start, end;
 	struct store_map *map = store_map_new(7, 1, 30);
-	(void)state;
 	assert_false(store_map_next(map, 5, 0, &start, &end));
 	uint64_t ticket = store_map_all(map);
 	assert_true(ticket > store_map_stored_to(map));
@@ -144,11 +142,10 @@ static double cpu_s(void)
 }
 
 /* Among as many records of other files as there is room for. */
-static void large_file(void **state)
+static void large_file(void **)
 {
 	static struct list l = {.file = 1};
 	struct store_map *map = store_map_new(7, 1, STORE_MAP_RECORDS);
-	(void)state;
 	for (uint64_t i = 0; i < STORE_MAP_RECORDS - 30000; i++)
 		store_map_add(map, 2 + i % 1000, i << 22, (i << 22) + 1);
 	store_map_add(map, 1, 4 * TIB - 1, 4 * TIB);

@@ -20,9 +20,8 @@ static struct core_durable sample(unsigned eras)
 	return d;
 }
 
-static void round_trip(void **state)
+static void round_trip(void **)
 {
-	(void)state;
 	for (unsigned eras = 0; eras <= CORE_ERAS; eras += 16) {
 		struct meta_record in = {.generation = 5, .durable = sample(eras)}, out;
 		uint8_t bytes[META_SLOT_SIZE];
@@ -33,9 +32,8 @@ static void round_trip(void **state)
 }
 
 /* No single damaged bit passes, whatever it hits. */
-static void corrupt_any_bit(void **state)
+static void corrupt_any_bit(void **)
 {
-	(void)state;
 	struct meta_record in = {.generation = 5, .durable = sample(20)}, out;
 	uint8_t bytes[META_SLOT_SIZE];
 	meta_encode(&in, bytes);
@@ -46,9 +44,8 @@ static void corrupt_any_bit(void **state)
 	}
 }
 
-static void corrupt_torn(void **state)
+static void corrupt_torn(void **)
 {
-	(void)state;
 	struct meta_record old = {.generation = 4, .durable = sample(3)};
 	struct meta_record new = {.generation = 6, .durable = sample(40)}, out;
 	uint8_t a[META_SLOT_SIZE], b[META_SLOT_SIZE];
@@ -75,17 +72,15 @@ static void overwrite(const char *name, size_t at, int byte)
 	close(fd);
 }
 
-static int setup(void **state)
+static int setup(void **)
 {
-	(void)state;
 	strcpy(dir, "/tmp/vmtwin-meta-XXXXXX");
 	return mkdtemp(dir) ? 0 : -1;
 }
 
-static int teardown(void **state)
+static int teardown(void **)
 {
 	char path[128];
-	(void)state;
 	for (int i = 0; i < 2; i++) {
 		snprintf(path, sizeof path, "%s/slot%d", dir, i);
 		unlink(path);
@@ -93,12 +88,11 @@ static int teardown(void **state)
 	return rmdir(dir);
 }
 
-static void slots_take_turns(void **state)
+static void slots_take_turns(void **)
 {
 	struct core_durable d = sample(1), out;
 	struct metafile file;
 	int damaged;
-	(void)state;
 	assert_int_equal(metafile_create(dir, &d, NULL), 0);
 	assert_int_equal(metafile_create(dir, &d, NULL), -EEXIST);
 	for (unsigned i = 2; i < 6; i++) {
@@ -113,13 +107,12 @@ static void slots_take_turns(void **state)
 	}
 }
 
-static void second_daemon_is_refused(void **state)
+static void second_daemon_is_refused(void **)
 {
 	struct core_durable d = sample(1), out;
 	struct metafile first, second;
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	int damaged;
-	(void)state;
 	assert_int_equal(metafile_create(dir, &d, NULL), 0);
 	assert_int_equal(metafile_open(&first, dir, &out, &damaged, NULL), 0);
 	assert_int_equal(metafile_open(&second, dir, &out, &damaged, &fail), -EBUSY);
@@ -127,12 +120,11 @@ static void second_daemon_is_refused(void **state)
 	metafile_close(&first);
 }
 
-static void damaged_slot_falls_back(void **state)
+static void damaged_slot_falls_back(void **)
 {
 	struct core_durable one = sample(1), two = sample(2), out;
 	struct metafile file;
 	int damaged;
-	(void)state;
 	assert_int_equal(metafile_create(dir, &one, NULL), 0);
 	assert_int_equal(metafile_open(&file, dir, &out, &damaged, NULL), 0);
 	assert_int_equal(metafile_store(&file, &two), 0);
@@ -149,13 +141,12 @@ static void damaged_slot_falls_back(void **state)
 }
 
 /* A disk that confirms a write and loses it: the slots do not follow each other any more. */
-static void lost_write_is_noticed(void **state)
+static void lost_write_is_noticed(void **)
 {
 	struct core_durable solo = sample(2), out;
 	struct metafile file;
 	uint8_t before[META_SLOT_SIZE];
 	int damaged;
-	(void)state;
 	solo.standing = CORE_SOLO;
 	assert_int_equal(metafile_create(dir, &solo, NULL), 0);
 	assert_int_equal(metafile_open(&file, dir, &out, &damaged, NULL), 0);
@@ -172,13 +163,12 @@ static void lost_write_is_noticed(void **state)
 	metafile_close(&file);
 }
 
-static void both_damaged_is_refused(void **state)
+static void both_damaged_is_refused(void **)
 {
 	struct core_durable d = sample(1), out;
 	struct metafile file;
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	int damaged;
-	(void)state;
 	assert_int_equal(metafile_create(dir, &d, NULL), 0);
 	overwrite("slot0", 100, 0x5a);
 	overwrite("slot1", 100, 0x5a);
@@ -199,13 +189,12 @@ ssize_t pread(int fd, void *buf, size_t length, off_t at)
 }
 
 /* It may be whole, and the newer one: the other must not count instead, nor replace it. */
-static void failed_read_is_no_damage(void **state)
+static void failed_read_is_no_damage(void **)
 {
 	struct core_durable one = sample(1), two = sample(2), out;
 	struct metafile file;
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	int damaged;
-	(void)state;
 	assert_int_equal(metafile_create(dir, &one, NULL), 0);
 	assert_int_equal(metafile_open(&file, dir, &out, &damaged, NULL), 0);
 	assert_int_equal(metafile_store(&file, &two), 0);

@@ -65,9 +65,8 @@ static int mount_image(void)
 	return run("mount -o loop image fs");
 }
 
-static int begin(void **state)
+static int begin(void **)
 {
-	(void)state;
 	if (geteuid() != 0 || unshare(CLONE_NEWNS) != 0 || !mkdtemp(dir))
 		return 0;
 	snprintf(store, sizeof store, "%s/fs", dir);
@@ -77,9 +76,8 @@ static int begin(void **state)
 	return 0;
 }
 
-static int end(void **state)
+static int end(void **)
 {
-	(void)state;
 	run("umount fs; rm -rf '%s'", dir);
 	return 0;
 }
@@ -137,18 +135,16 @@ static void keep_and_return(void)
 	assert_true(same("fs/was", "fs/data"));
 }
 
-static void leads_back(void **state)
+static void leads_back(void **)
 {
-	(void)state;
 	need_xfs();
 	fill();
 	keep_and_return();
 }
 
 /* It has the same device as the store. */
-static void what_is_mounted_is_not_deleted(void **state)
+static void what_is_mounted_is_not_deleted(void **)
 {
-	(void)state;
 	need_xfs();
 	fill();
 	assert_int_equal(run("mkdir -p fs/before.old/x; mount --bind fs/data fs/before.old/x"), 0);
@@ -159,11 +155,10 @@ static void what_is_mounted_is_not_deleted(void **state)
 }
 
 /* A store that was copied: nobody knows any more which is which. */
-static void copied_store_is_not_used(void **state)
+static void copied_store_is_not_used(void **)
 {
 	struct store_older older;
-	struct vt_fail fail = {0};
-	(void)state;
+	struct vt_fail fail = {};
 	need_xfs();
 	fill();
 	assert_int_equal(store_older_keep(store, ERA, false, NULL), 0);
@@ -265,9 +260,8 @@ static void fresh(void)
 	assert_int_equal(run("sync -f fs"), 0);
 }
 
-static void keeping_ends_anywhere(void **state)
+static void keeping_ends_anywhere(void **)
 {
-	(void)state;
 	need_xfs();
 	fill();
 	ends_anywhere(keep, 83, fresh, judge_kept);
@@ -290,9 +284,8 @@ static void judge_exchanged(void)
 	assert_true(same(place == STORE_OLDER_KEPT ? "fs/was" : "fs/half", "fs/before/data"));
 }
 
-static void exchange_ends_anywhere(void **state)
+static void exchange_ends_anywhere(void **)
 {
-	(void)state;
 	need_xfs();
 	ends_anywhere(exchange, 7, half_overwritten, judge_exchanged);
 }
@@ -310,9 +303,8 @@ static void judge_dropped(void)
 	assert_false(place == STORE_OLDER_NONE && store_older_leftovers(store));
 }
 
-static void dropping_ends_anywhere(void **state)
+static void dropping_ends_anywhere(void **)
 {
-	(void)state;
 	need_xfs();
 	ends_anywhere(drop, 83, half_overwritten, judge_dropped);
 }
@@ -327,16 +319,14 @@ static void need_btrfs(void)
 		skip();
 }
 
-static int leave_btrfs(void **state)
+static int leave_btrfs(void **)
 {
-	(void)state;
 	return run("[ \"$(stat -fc %%T fs)\" != btrfs ] || umount fs");
 }
 
 /* libvirt turns copy on write off for its images. Such a file shares blocks only with its like. */
-static void image_without_cow_leads_back(void **state)
+static void image_without_cow_leads_back(void **)
 {
-	(void)state;
 	need_btrfs();
 	fill();
 	assert_int_equal(run("cd fs/data; mv disk ..; touch disk; chattr +C disk; cp -a "
@@ -347,10 +337,9 @@ static void image_without_cow_leads_back(void **state)
 }
 
 /* The VM's directory was one, so `data` has another device than the store. */
-static void subvolume_leads_back(void **state)
+static void subvolume_leads_back(void **)
 {
-	struct vt_fail fail = {0};
-	(void)state;
+	struct vt_fail fail = {};
 	need_btrfs();
 	fill();
 	assert_int_equal(run("cd fs; rm -r data; btrfs -q subvolume create data; cp -a was/. data"),
@@ -446,18 +435,16 @@ static void judge_restored(void)
 			 0);
 }
 
-static void links_lead_back(void **state)
+static void links_lead_back(void **)
 {
-	(void)state;
 	need_xfs();
 	ends_anywhere(restore, 251, overwritten_with_links, judge_restored);
 }
 
 /* The file became shorter, and then longer again, where it had a hole. */
-static void hole_behind_the_end_leads_back(void **state)
+static void hole_behind_the_end_leads_back(void **)
 {
 	struct store_undo *old;
-	(void)state;
 	need_xfs();
 	fill();
 	assert_int_equal(store_older_keep(store, ERA, true, NULL), 0);
@@ -476,12 +463,11 @@ static void hole_behind_the_end_leads_back(void **state)
 }
 
 /* Nothing is overwritten for a record that is not whole, nor for those behind it. */
-static void torn_record_ends_a_file(void **state)
+static void torn_record_ends_a_file(void **)
 {
 	static uint8_t record[UNDO_HEAD + STORE_UNDO_GRAIN];
 	char path[128];
 	struct stat st;
-	(void)state;
 	need_xfs();
 	overwritten_with_links();
 	snprintf(path, sizeof path, "%s/data/disk", store);
@@ -516,7 +502,7 @@ static void eight_grains_overwritten(void)
 
 static void is_refused(int error, const char *words)
 {
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	assert_int_equal(store_undo_restore(store, &fail), error);
 	assert_non_null(strstr(fail.text, words));
 	assert_int_equal(run("cmp fs/data/disk fs/half"), 0); /* nothing was touched */
@@ -538,11 +524,10 @@ static void zero_out(size_t at, size_t length)
 
 #define RECORD (UNDO_HEAD + STORE_UNDO_GRAIN)
 
-static void damage_is_no_torn_end(void **state)
+static void damage_is_no_torn_end(void **)
 {
 	/* the first head, content, a head in the middle, the very last record */
 	const size_t places[] = {0, 2 * RECORD + 999, 5 * RECORD + 2 * UNDO_HEAD, 8 * RECORD - 999};
-	(void)state;
 	need_xfs();
 	eight_grains_overwritten();
 	for (size_t i = 0; i < sizeof places / sizeof *places; i++) {
@@ -558,9 +543,8 @@ static void damage_is_no_torn_end(void **state)
 }
 
 /* The release before wrote no marks. */
-static void damage_without_marks(void **state)
+static void damage_without_marks(void **)
 {
-	(void)state;
 	need_xfs();
 	eight_grains_overwritten();
 	assert_int_equal(run("cd fs; for at in %u %u; do tail -c +$((at + 1)) before/old.0 | head "
@@ -574,9 +558,8 @@ static void damage_without_marks(void **state)
 }
 
 /* A disk writes the records of one batch in any order. None of their grains was overwritten. */
-static void torn_batch_has_holes(void **state)
+static void torn_batch_has_holes(void **)
 {
-	(void)state;
 	need_xfs();
 	eight_grains_overwritten();
 	zero_out(5 * RECORD, 4096);
@@ -599,9 +582,8 @@ ssize_t pread(int fd, void *buf, size_t length, off_t at)
 	return syscall(SYS_pread64, fd, buf, length, at);
 }
 
-static void failed_read_is_no_torn_end(void **state)
+static void failed_read_is_no_torn_end(void **)
 {
-	(void)state;
 	need_xfs();
 	eight_grains_overwritten();
 	bad_sector = 2 * RECORD + 999;
@@ -611,10 +593,9 @@ static void failed_read_is_no_torn_end(void **state)
 }
 
 /* Taken for a copy by reflinks, it would be used as it is: overwritten. */
-static void lost_links_are_noticed(void **state)
+static void lost_links_are_noticed(void **)
 {
 	struct store_older older;
-	(void)state;
 	need_xfs();
 	eight_grains_overwritten();
 	assert_int_equal(run("rm -r fs/before/files"), 0);
@@ -626,11 +607,10 @@ static void lost_links_are_noticed(void **state)
 static uint64_t asked_in_time; /* grains that the disk was asked for before a second was kept */
 
 /* Takes the place of the C library's. */
-int posix_fadvise(int fd, off_t offset, off_t len, int advise)
+int posix_fadvise([[maybe_unused]] int fd, off_t offset, off_t len, int advise)
 {
 	char path[128];
 	struct stat st;
-	(void)fd;
 	snprintf(path, sizeof path, "%s/" UNDO_NAME, store, 0u);
 	if (advise == POSIX_FADV_WILLNEED && stat(path, &st) == 0 && st.st_size <= 3 * UNDO_HEAD)
 		for (off_t at = offset; at < offset + len; at += STORE_UNDO_GRAIN)
@@ -640,7 +620,7 @@ int posix_fadvise(int fd, off_t offset, off_t len, int advise)
 
 /* One read after the other would leave the disk idle for most of a resync. Not asked for: a long
  * range, zeroes, and what is kept already. */
-static void scattered_grains_are_read_at_once(void **state)
+static void scattered_grains_are_read_at_once(void **)
 {
 	char path[128];
 	struct store_undo *old;
@@ -653,7 +633,6 @@ static void scattered_grains_are_read_at_once(void **state)
 	    {.offset = 64 * 1024 * 12 + 5, .length = 1},
 	};
 	const uint32_t count = sizeof r / sizeof *r;
-	(void)state;
 	need_xfs();
 	fill();
 	assert_int_equal(store_older_keep(store, ERA, true, NULL), 0);

@@ -20,21 +20,19 @@ static char home[] = "/tmp/vmtwin-test-store-XXXXXX";
 static struct store *store;
 static int given; /* descriptors that are to be closed elsewhere */
 
-static void end(void *ctx, int fd)
+static void end(void *, int fd)
 {
 	struct stat st;
-	(void)ctx;
 	assert_int_equal(fstat(fd, &st), 0);
 	assert_int_equal(st.st_nlink, 0);
 	assert_int_equal(close(fd), 0);
 	given++;
 }
 
-static int setup(void **state)
+static int setup(void **)
 {
 	struct vt_fail fail = {.code = 0};
 	struct rlimit files;
-	(void)state;
 	getrlimit(RLIMIT_NOFILE, &files);
 	files.rlim_cur = files.rlim_max;
 	setrlimit(RLIMIT_NOFILE, &files);
@@ -44,9 +42,8 @@ static int setup(void **state)
 	return 0;
 }
 
-static int teardown(void **state)
+static int teardown(void **)
 {
-	(void)state;
 	store_close(store);
 	return rmdir(home);
 }
@@ -75,9 +72,8 @@ static void delete (void)
 	assert_int_equal(unlink(path), 0);
 }
 
-static void blocks_are_freed_elsewhere(void **state)
+static void blocks_are_freed_elsewhere(void **)
 {
-	(void)state;
 	struct store_inode *inode = make(4 << 20);
 	delete ();
 	assert_int_equal(given, 0); /* somebody still has it */
@@ -85,9 +81,8 @@ static void blocks_are_freed_elsewhere(void **state)
 	assert_int_equal(given, 1);
 }
 
-static void what_is_quick_is_done_at_once(void **state)
+static void what_is_quick_is_done_at_once(void **)
 {
-	(void)state;
 	struct store_inode *inode = make(4096);
 	delete ();
 	store_unref(inode);
@@ -123,12 +118,11 @@ static bool was_read(int dir, const char *name)
 
 /* A directory of any size gets another place at once, unless that is deeper: then other directories
  * in it count, but no files. */
-static void a_move_does_not_look_at_files(void **state)
+static void a_move_does_not_look_at_files(void **)
 {
 	const struct timespec long_ago[2] = {{.tv_sec = 1}, {.tv_sec = 2}};
 	struct store_inode *root = store_root(store), *from, *to, *deeper;
 	struct stat st;
-	(void)state;
 	from = nest("from", 2);
 	to = nest("to", 1);
 	deeper = nest("deeper", 3);
@@ -151,12 +145,11 @@ static void a_move_does_not_look_at_files(void **state)
 	assert_int_equal(store_remove_tree(store, root, "deeper"), 0);
 }
 
-static void no_deeper_than_can_be_read(void **state)
+static void no_deeper_than_can_be_read(void **)
 {
 	struct store_inode *root = store_root(store), *half = nest("half", STORE_DEPTH_MAX / 2),
 			   *rest = nest("rest", STORE_DEPTH_MAX - 1), *last;
 	struct stat st;
-	(void)state;
 	assert_true(store_fits(NULL, NULL, root));
 	assert_true(store_fits(NULL, NULL, rest));
 	assert_int_equal(mkdirat(rest->fd, "d", 0700), 0);
@@ -192,9 +185,8 @@ static struct store_inode *file[MANY];
 static unsigned flushed;
 
 /* As the data path does it, but at once and without a disk. */
-static void flush(void *ctx, struct store_inode *inode)
+static void flush(void *, struct store_inode *inode)
 {
-	(void)ctx;
 	store_flush_end(inode, store_flush_begin(inode), store_data_fd(inode) >= 0);
 	flushed++;
 }
@@ -241,11 +233,10 @@ static void delete_files(void)
 }
 
 /* Each can be used at any time, also without a name. */
-static void many_files_few_descriptors(void **state)
+static void many_files_few_descriptors(void **)
 {
 	struct store_inode *none;
 	struct stat st;
-	(void)state;
 	if (store->mount_fd < 0) /* a container may not open files by handle */
 		skip();
 	store_on_crowd(store, flush, NULL);
@@ -274,9 +265,8 @@ static void ignore(void *ctx, struct store_inode *inode)
 }
 
 /* The kernel would forget that a write of theirs had failed. */
-static void what_is_not_durable_stays_open(void **state)
+static void what_is_not_durable_stays_open(void **)
 {
-	(void)state;
 	store_on_crowd(store, ignore, NULL);
 	make_files(MANY / 2, true);
 	for (unsigned i = 0; i < MANY / 2; i++)
@@ -284,10 +274,9 @@ static void what_is_not_durable_stays_open(void **state)
 	delete_files();
 }
 
-static void process_has_no_descriptor_left(void **state)
+static void process_has_no_descriptor_left(void **)
 {
 	struct rlimit was, few;
-	(void)state;
 	if (store->mount_fd < 0)
 		skip();
 	getrlimit(RLIMIT_NOFILE, &was);
@@ -300,9 +289,8 @@ static void process_has_no_descriptor_left(void **state)
 
 /* A flush of the whole store makes all durable whose names or attributes changed. One that is kept
  * waits in another flush, which must not miss it. */
-static void kept_file_waits_for_its_own_flush(void **state)
+static void kept_file_waits_for_its_own_flush(void **)
 {
-	(void)state;
 	make_files(MANY, false);
 	struct store_inode *kept = store_ref(file[0]), *other = store_ref(file[1]);
 	store_keep(kept);
@@ -327,12 +315,11 @@ static int count(void *ctx, struct store_inode *parent, const char *name, struct
 }
 
 /* However short the time is, it gets on, and not by more than a name. */
-static void walk_in_pieces(void **state)
+static void walk_in_pieces(void **)
 {
 	struct store_walker *walker;
 	unsigned seen = 0, pieces = 0;
 	int rc;
-	(void)state;
 	store_unref(nest("a", 3));
 	store_unref(nest("b", 2));
 	assert_int_equal(store_walk_begin(&walker, store, count, &seen), 0);
@@ -349,12 +336,11 @@ static void walk_in_pieces(void **state)
 	assert_int_equal(store_remove_tree(store, store_root(store), "b"), 0);
 }
 
-static void names_that_cannot_be(void **state)
+static void names_that_cannot_be(void **)
 {
 	char name[METAOP_NAME_MAX + 2];
 	struct store_inode *none;
 	struct stat st;
-	(void)state;
 	memset(name, 'n', sizeof name);
 	name[METAOP_NAME_MAX + 1] = 0;
 	assert_int_equal(store_lookup(store, store_root(store), name, &none, &st), -ENAMETOOLONG);
@@ -378,13 +364,12 @@ static bool protect(const char *name, int flag)
 }
 
 /* People protect base images so. They are read and flushed like any other file. */
-static void protected_file(void **state)
+static void protected_file(void **)
 {
 	static const int flag[] = {FS_IMMUTABLE_FL, FS_APPEND_FL};
 	struct metaop_op cut = {.kind = METAOP_SETATTR, .flags = METAOP_SET_SIZE};
 	struct store_inode *none;
 	char byte = 0;
-	(void)state;
 	for (int i = 0; i < 2; i++) {
 		struct store_inode *inode = make(4096);
 		store_release_data(inode);

@@ -38,12 +38,11 @@ static bool asked_at(uint64_t now)
 	return w.disk.asked;
 }
 
-static void long_work_is_watched(void **state)
+static void long_work_is_watched(void **)
 {
 	static const char slot[META_SLOT_SIZE];
 	char name[] = "vmtwin-test-probe-XXXXXX"; /* here: /tmp may be no disk */
 	uint64_t now = vt_boottime_ns(), until = now + 60ull * S;
-	(void)state;
 	int fd = mkstemp(name);
 	assert_true(fd >= 0);
 	unlink(name);

@@ -17,34 +17,29 @@ static uint64_t limit_ns, until_ns;
 static bool set;
 static enum core_reason said;
 
-void path_limit_ahead(struct data_path *path, size_t bytes, uint64_t ns)
+void path_limit_ahead(struct data_path *, size_t bytes, uint64_t ns)
 {
-	(void)path;
 	limit_bytes = bytes;
 	limit_ns = ns;
 }
 
-void path_set_ahead(struct data_path *path, enum vt_mode mode)
+void path_set_ahead(struct data_path *, enum vt_mode mode)
 {
-	(void)path;
 	set = core_lags(mode);
 }
 
-void path_trust_ahead(struct data_path *path, uint64_t until)
+void path_trust_ahead(struct data_path *, uint64_t until)
 {
-	(void)path;
 	until_ns = until;
 }
 
-void path_get_lag(const struct data_path *path, struct path_ahead *out)
+void path_get_lag(const struct data_path *, struct path_ahead *out)
 {
-	(void)path;
 	*out = lag;
 }
 
-void worker_reason_text(const struct worker *worker, enum core_reason reason, char *out, size_t cap)
+void worker_reason_text(const struct worker *, enum core_reason reason, char *out, size_t cap)
 {
-	(void)worker;
 	said = reason;
 	snprintf(out, cap, "a reason");
 }
@@ -53,7 +48,7 @@ void worker_reason_text(const struct worker *worker, enum core_reason reason, ch
 static void pair(unsigned slot)
 {
 	memset(&w, 0, sizeof w);
-	lag = (struct path_ahead){0};
+	lag = (struct path_ahead){};
 	said = CORE_REASON_NONE;
 	w.conf = (struct vt_unitconf){.mode = VT_ASYNC,
 				      .lag_max_mib = 16,
@@ -84,9 +79,8 @@ static void expect_explained(const char *text)
 }
 
 /* A promise of the other host comes behind all that is on its way, and must come in time. */
-static void half_a_lease_is_the_most(void **state)
+static void half_a_lease_is_the_most(void **)
 {
-	(void)state;
 	pair(0);
 	worker_set_ahead(&w, VT_ASYNC);
 	assert_true(set);
@@ -102,9 +96,8 @@ static void half_a_lease_is_the_most(void **state)
 	expect_explained("At most 16 MiB and 5 s");
 }
 
-static void as_long_as_the_core_says(void **state)
+static void as_long_as_the_core_says(void **)
 {
-	(void)state;
 	pair(0);
 	w.core.lease_end_ns = 7;
 	w.core.certain = true;
@@ -119,9 +112,8 @@ static void as_long_as_the_core_says(void **state)
 	assert_true(worker_is_ahead(&w));
 }
 
-static void only_a_stricter_mode_is_explained(void **state)
+static void only_a_stricter_mode_is_explained(void **)
 {
-	(void)state;
 	pair(0);
 	expect_status(VT_ASYNC, "");
 	expect_status(VT_SEMI, "a reason");
@@ -132,10 +124,9 @@ static void only_a_stricter_mode_is_explained(void **state)
 	expect_status(VT_ASYNC, ""); /* it is being left: nobody has to do anything */
 }
 
-static void lag_counts_from_a_second_on(void **state)
+static void lag_counts_from_a_second_on(void **)
 {
 	struct worker_lag shown;
-	(void)state;
 	pair(0);
 	lag = (struct path_ahead){.writes = 9, .bytes = 3 << 20, .ns = 999 * VT_NS_PER_MS};
 	worker_lag(&w, &shown);
@@ -148,9 +139,8 @@ static void lag_counts_from_a_second_on(void **state)
 			 "host2, the oldest for 2500 ms");
 }
 
-static void before_and_after_a_failover(void **state)
+static void before_and_after_a_failover(void **)
 {
-	(void)state;
 	pair(1);
 	expect_status(VT_ASYNC, "");
 	expect_explained("if this host continues without host1, the last writes of host1 may be "

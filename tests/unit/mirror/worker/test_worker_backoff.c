@@ -11,9 +11,8 @@
 static struct worker w;
 static uint64_t now;
 
-static int begin(void **state)
+static int begin(void **)
 {
-	(void)state;
 	memset(&w, 0, sizeof w);
 	strcpy(w.who.peer_name, "b");
 	w.core.d.standing = CORE_SOLO;
@@ -53,19 +52,17 @@ static void attempts(unsigned count)
 		attempt();
 }
 
-static void pauses_grow_to_a_minute(void **state)
+static void pauses_grow_to_a_minute(void **)
 {
 	static const unsigned expected[] = {0, 0, 1, 2, 4, 8, 16, 32, 60, 60};
-	(void)state;
 	for (size_t i = 0; i < sizeof expected / sizeof *expected; i++)
 		assert_int_equal(attempt(), expected[i]);
 	attempts(100);
 	assert_int_equal(attempt(), 60);
 }
 
-static void none_after_one_that_lasted(void **state)
+static void none_after_one_that_lasted(void **)
 {
-	(void)state;
 	attempts(9);
 	now += 5 * S;
 	assert_int_equal(attempt(), 0);
@@ -73,18 +70,16 @@ static void none_after_one_that_lasted(void **state)
 }
 
 /* With very many files, it takes long to get to the same error. */
-static void slow_ones_count_if_their_stream_broke(void **state)
+static void slow_ones_count_if_their_stream_broke(void **)
 {
-	(void)state;
 	attempts(9);
 	now += 500 * S;
 	worker_backoff_on_failure(&w, "no space");
 	assert_int_equal(attempt(), 60);
 }
 
-static void none_after_one_that_succeeded(void **state)
+static void none_after_one_that_succeeded(void **)
 {
-	(void)state;
 	attempts(9);
 	assert_false(
 	    worker_backoff_intercept_go(&w, &(struct core_msg){.type = CORE_MSG_PAIR}, now));
@@ -92,9 +87,8 @@ static void none_after_one_that_succeeded(void **state)
 }
 
 /* So the operator who has repaired the other host need not wait. */
-static void none_for_a_new_worker(void **state)
+static void none_for_a_new_worker(void **)
 {
-	(void)state;
 	attempts(9);
 	assert_true(go_is_held());
 	w.core.pair_incarnation++;
@@ -102,17 +96,15 @@ static void none_for_a_new_worker(void **state)
 }
 
 /* Its guest's writes are held until the resync has begun. */
-static void none_for_a_host_of_a_pair(void **state)
+static void none_for_a_host_of_a_pair(void **)
 {
-	(void)state;
 	attempts(9);
 	w.core.d.standing = CORE_PAIRED;
 	assert_int_equal(attempt(), 0);
 }
 
-static void a_pause_outlasts_its_pairing(void **state)
+static void a_pause_outlasts_its_pairing(void **)
 {
-	(void)state;
 	attempts(9);
 	assert_true(go_is_held());
 	now += 20 * S;
@@ -127,10 +119,9 @@ static void a_pause_outlasts_its_pairing(void **state)
 	assert_int_equal(attempt(), 40);
 }
 
-static void says_why(void **state)
+static void says_why(void **)
 {
 	char words[400];
-	(void)state;
 	attempts(3);
 	worker_backoff_on_failure(&w, "no space");
 	assert_true(go_is_held());

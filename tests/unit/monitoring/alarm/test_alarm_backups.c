@@ -42,9 +42,8 @@ static void a_night_of_backups(void)
 	}
 }
 
-static void a_silent_timer_is_one_message(void **state)
+static void a_silent_timer_is_one_message(void **)
 {
-	(void)state;
 	begin_with_backups(25);
 	a_night_of_backups();
 	pass_long(4 * HOUR);
@@ -58,9 +57,8 @@ static void a_silent_timer_is_one_message(void **state)
 	last_has("the same is true of 24 more VMs");
 }
 
-static void one_vm_never_gets_a_backup(void **state)
+static void one_vm_never_gets_a_backup(void **)
 {
-	(void)state;
 	begin_with_backups(2);
 	pass_long(3 * HOUR);
 	record_outcome(0, VT_GOOD_BACKUP, 0);
@@ -91,9 +89,8 @@ static void a_round_of_drills(enum vt_drill_result result)
 	pass(2 * MINUTE);
 }
 
-static void failed_drills_are_one_message_where_they_are_scheduled(void **state)
+static void failed_drills_are_one_message_where_they_are_scheduled(void **)
 {
-	(void)state;
 	begin_with_backups(25);
 	a_round_of_drills(VT_DRILL_FAILED);
 	a_round_of_drills(VT_DRILL_UNPROVEN);
@@ -112,9 +109,8 @@ static void failed_drills_are_one_message_where_they_are_scheduled(void **state)
 	told_only("drill failed (vm1)");
 }
 
-static void damage_is_one_alarm(void **state)
+static void damage_is_one_alarm(void **)
 {
-	(void)state;
 	begin_with_backups(25);
 	record_outcome(0, VT_READ_BACK, 0);
 	backups[0].last[VT_READ_BACK].damage = VT_DAMAGE_INSIDE;
@@ -133,9 +129,8 @@ static void damage_is_one_alarm(void **state)
 	told_only("no damage was found");
 }
 
-static void a_reading_may_fail_for_a_night(void **state)
+static void a_reading_may_fail_for_a_night(void **)
 {
-	(void)state;
 	begin_with_backups(1);
 	record_outcome(0, VT_FAILED_READ_BACK, 0);
 	pass(10 * MINUTE);

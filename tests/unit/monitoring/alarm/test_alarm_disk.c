@@ -13,9 +13,8 @@ static void work(long seconds, uint64_t here_us, uint64_t there_us)
 		}
 }
 
-static void a_slow_disk_is_named(void **state)
+static void a_slow_disk_is_named(void **)
 {
-	(void)state;
 	for (int h = 0; h < 2; h++) {
 		begin(3);
 		work(MINUTE, h == HERE ? 400000 : 900, h == HERE ? 900 : 400000);
@@ -29,10 +28,9 @@ static void a_slow_disk_is_named(void **state)
 	}
 }
 
-static void healthy_disks_raise_nothing(void **state)
+static void healthy_disks_raise_nothing(void **)
 {
 	static struct status_backups backups = {.task = {{.host = "host2"}}};
-	(void)state;
 	begin(2);
 	work(HOUR, 30000, 50);	    /* a hard disk and an SSD */
 	work(HOUR, 400000, 150000); /* both are overloaded */
@@ -49,9 +47,8 @@ static void healthy_disks_raise_nothing(void **state)
 	nothing_told();
 }
 
-static void one_alarm_for_a_host(void **state)
+static void one_alarm_for_a_host(void **)
 {
-	(void)state;
 	begin(25);
 	for (unsigned i = 0; i < list.count; i++)
 		list.unit[i].host[THERE].bad_sectors = 2;

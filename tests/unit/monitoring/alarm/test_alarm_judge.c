@@ -20,9 +20,8 @@ static void resyncs(struct status_unit *u, long seconds, uint64_t bytes_per_s)
 	}
 }
 
-static void a_failed_fencing_is_told_early(void **state)
+static void a_failed_fencing_is_told_early(void **)
 {
-	(void)state;
 	for (int host = HERE; host <= THERE; host++) {
 		struct status_unit *u = list.unit;
 		begin(1);
@@ -45,9 +44,8 @@ static void a_failed_fencing_is_told_early(void **state)
 	}
 }
 
-static void a_failover_in_words(void **state)
+static void a_failover_in_words(void **)
 {
-	(void)state;
 	begin(1);
 	host1_dies();
 	set_vm(list.unit, "running", HERE, VT_GREEN);
@@ -64,9 +62,8 @@ static void a_failover_in_words(void **state)
 
 /* Eight VMs start one after the other, two were here before, and all catch up one after the other.
  */
-static void a_dead_host_is_one_message(void **state)
+static void a_dead_host_is_one_message(void **)
 {
-	(void)state;
 	begin(10);
 	runs_on(&list.unit[8], HERE);
 	runs_on(&list.unit[9], HERE);
@@ -91,9 +88,8 @@ static void a_dead_host_is_one_message(void **state)
 }
 
 /* The fencing takes 98 s, as forecast. vm2 runs here, and cannot write until then. */
-static void little_patience_lets_a_takeover_end(void **state)
+static void little_patience_lets_a_takeover_end(void **)
 {
-	(void)state;
 	begin(2);
 	site.patience_s = MINUTE;
 	runs_on(&list.unit[1], HERE);
@@ -110,9 +106,8 @@ static void little_patience_lets_a_takeover_end(void **state)
 	told_only("ALARM on host1/host2: failover (vm1), one copy only (vm2)\n");
 }
 
-static void an_all_clear_says_what_is_still_open(void **state)
+static void an_all_clear_says_what_is_still_open(void **)
 {
-	(void)state;
 	begin(1);
 	host1_dies();
 	pass(5 * MINUTE);
@@ -123,9 +118,8 @@ static void an_all_clear_says_what_is_still_open(void **state)
 	told_only("all clear on host1/host2: VM down (vm1); still open: failover (vm1)\n");
 }
 
-static void a_move_is_only_recorded(void **state)
+static void a_move_is_only_recorded(void **)
 {
-	(void)state;
 	begin(1);
 	crm.failure[crm.failures++] =
 	    (struct pacemaker_failure){.rsc = "vm1", .node = "host1", .when = "last week"};
@@ -146,9 +140,8 @@ static void a_move_is_only_recorded(void **state)
 	assert_string_equal(history.event[0].text, "vm1 was moved from host1 to host2.");
 }
 
-static void a_failure_is_no_move(void **state)
+static void a_failure_is_no_move(void **)
 {
-	(void)state;
 	begin(1);
 	crm.failure[crm.failures++] = (struct pacemaker_failure){.rsc = "vm1",
 								 .node = "host1",
@@ -163,9 +156,8 @@ static void a_failure_is_no_move(void **state)
 	told_only("all clear");
 }
 
-static void one_copy_after_five_minutes(void **state)
+static void one_copy_after_five_minutes(void **)
 {
-	(void)state;
 	begin(1);
 	loses_copy(list.unit);
 	pass(5 * MINUTE);
@@ -181,9 +173,8 @@ static void one_copy_after_five_minutes(void **state)
 	last_has("lasted from 08:00:11 UTC to 10:05:10 UTC");
 }
 
-static void standby_and_its_resync_are_planned(void **state)
+static void standby_and_its_resync_are_planned(void **)
 {
-	(void)state;
 	begin(1);
 	site.standby[HERE] = true;
 	loses_copy(list.unit);
@@ -197,9 +188,8 @@ static void standby_and_its_resync_are_planned(void **state)
 	told_only("one copy only");
 }
 
-static void a_forgotten_standby(void **state)
+static void a_forgotten_standby(void **)
 {
-	(void)state;
 	begin(1);
 	site.standby[HERE] = true;
 	loses_copy(list.unit);
@@ -207,9 +197,8 @@ static void a_forgotten_standby(void **state)
 	told_only("one up-to-date copy since 2027-01-15 08:00:11 UTC");
 }
 
-static void the_only_host_in_service_dies(void **state)
+static void the_only_host_in_service_dies(void **)
 {
-	(void)state;
 	begin(1);
 	site.standby[HERE] = true;
 	loses_copy(list.unit);
@@ -223,9 +212,8 @@ static void the_only_host_in_service_dies(void **state)
 	told_only("vm1 has been stopped on purpose");
 }
 
-static void a_resync_stalls(void **state)
+static void a_resync_stalls(void **)
 {
-	(void)state;
 	begin(1);
 	resyncs(list.unit, HOUR, 0);
 	told_only("resync does not advance (vm1)");
@@ -234,9 +222,8 @@ static void a_resync_stalls(void **state)
 	told_only("vm1 is no longer protected");
 }
 
-static void writes_are_held(void **state)
+static void writes_are_held(void **)
 {
-	(void)state;
 	begin(1);
 	list.unit[0].host[THERE].held = 3;
 	list.unit[0].host[THERE].text = "no quorum; run `vmtwin explain UNIT`";
@@ -245,9 +232,8 @@ static void writes_are_held(void **state)
 		  "`vmtwin explain vm1`.");
 }
 
-static void a_host_without_vmtwind_may_have_paused_it(void **state)
+static void a_host_without_vmtwind_may_have_paused_it(void **)
 {
-	(void)state;
 	begin(1);
 	set_vm(list.unit, "running", THERE, VT_ORANGE);
 	list.unit->vm.cause_unreported = true;
@@ -267,9 +253,8 @@ static void an_image_gets_dirty(void)
 	list.unit->vm.conditions = 1;
 }
 
-static void a_dirty_image_alarms_until_the_vm_runs_without_it(void **state)
+static void a_dirty_image_alarms_until_the_vm_runs_without_it(void **)
 {
-	(void)state;
 	begin(1);
 	an_image_gets_dirty();
 	pass(HOUR);
@@ -282,9 +267,8 @@ static void a_dirty_image_alarms_until_the_vm_runs_without_it(void **state)
 	told_only("vm1 has no dirty image any more");
 }
 
-static void a_half_done_job_alarms_until_it_is_finished(void **state)
+static void a_half_done_job_alarms_until_it_is_finished(void **)
 {
-	(void)state;
 	begin(1);
 	struct vt_job *job = &list.unit->host[0].ready.job;
 	*job = (struct vt_job){VT_JOB_SNAPSHOT, VT_SNAPSHOT_TAKING,
@@ -304,9 +288,8 @@ static void a_half_done_job_alarms_until_it_is_finished(void **state)
 }
 
 /* The other host judges and sends all else, and drops this event. */
-static void a_new_cause_is_sent_once_beside_the_previous_release(void **state)
+static void a_new_cause_is_sent_once_beside_the_previous_release(void **)
 {
-	(void)state;
 	begin(1);
 	outbox.only_new = true;
 	news[HERE].unit[0].value[VT_FORK] = 1;
@@ -323,9 +306,8 @@ static void a_new_cause_is_sent_once_beside_the_previous_release(void **state)
 	assert_int_not_equal(alarm_digest(&history, false), its_digest);
 }
 
-static void flapping_is_damped(void **state)
+static void flapping_is_damped(void **)
 {
-	(void)state;
 	begin(1);
 	for (int i = 0; i < 100; i++) {
 		set_vm(list.unit, "paused", THERE, VT_ORANGE);
@@ -339,9 +321,8 @@ static void flapping_is_damped(void **state)
 	told_only("all clear");
 }
 
-static void late_messages_keep_their_order(void **state)
+static void late_messages_keep_their_order(void **)
 {
-	(void)state;
 	begin(1);
 	server_down = true;
 	news[THERE].vmtwind = false;
@@ -355,9 +336,8 @@ static void late_messages_keep_their_order(void **state)
 	told_only("work again on host1");
 }
 
-static void space_has_two_limits(void **state)
+static void space_has_two_limits(void **)
 {
-	(void)state;
 	begin(3);
 	for (int i = 0; i < 10; i++) {
 		news[THERE].unit[1].value[VT_FREE_BYTES] = i % 2 ? 11 : 9;
@@ -373,9 +353,8 @@ static void space_has_two_limits(void **state)
 	told_only("host1 has enough space again");
 }
 
-static void fencing_is_one_trouble_of_the_site(void **state)
+static void fencing_is_one_trouble_of_the_site(void **)
 {
-	(void)state;
 	begin(3);
 	for (int h = 0; h < 2; h++) {
 		for (unsigned i = 0; i < 3; i++)
@@ -387,9 +366,8 @@ static void fencing_is_one_trouble_of_the_site(void **state)
 	told_only("fencing or witness (host2)");
 }
 
-static void a_comparison_is_told_once(void **state)
+static void a_comparison_is_told_once(void **)
 {
-	(void)state;
 	begin(1);
 	news[HERE].unit[0].value[VT_VERIFY_TIME] = (uint64_t)site.now;
 	pass(HOUR);
@@ -402,9 +380,8 @@ static void a_comparison_is_told_once(void **state)
 	assert_int_equal(history.count, 2);
 }
 
-static void a_host_dies_in_maintenance(void **state)
+static void a_host_dies_in_maintenance(void **)
 {
-	(void)state;
 	begin(1);
 	site.maintenance = true;
 	host1_is_gone(list.unit);
@@ -416,9 +393,8 @@ static void a_host_dies_in_maintenance(void **state)
 	told_only("VM down (vm1)");
 }
 
-static void the_wrong_host_is_switched_off(void **state)
+static void the_wrong_host_is_switched_off(void **)
 {
-	(void)state;
 	begin(1);
 	site.standby[HERE] = true;
 	set_mirror(&list.unit[0].host[HERE], "STOP", -1);
@@ -430,9 +406,8 @@ static void the_wrong_host_is_switched_off(void **state)
 	told_only("VM down (vm1)");
 }
 
-static void services_are_away(void **state)
+static void services_are_away(void **)
 {
-	(void)state;
 	begin(1);
 	site.crm = NULL;
 	news[HERE].pacemaker = news[THERE].pacemaker = false;
@@ -444,9 +419,8 @@ static void services_are_away(void **state)
 	told_only("vmtwin-watch on host1 has not answered");
 }
 
-static void readiness_cannot_be_checked(void **state)
+static void readiness_cannot_be_checked(void **)
 {
-	(void)state;
 	begin(1);
 	list.unit[0].host[HERE].ready =
 	    (struct vt_ready){VT_READY_DOUBT, VT_READY_CLUSTER, .text = "no answer"};
@@ -454,9 +428,8 @@ static void readiness_cannot_be_checked(void **state)
 	told_only("vm1 may not survive");
 }
 
-static void no_all_clear_while_it_is_back(void **state)
+static void no_all_clear_while_it_is_back(void **)
 {
-	(void)state;
 	begin(1);
 	server_down = true;
 	for (int i = 0; i < 3; i++) {
@@ -472,9 +445,8 @@ static void no_all_clear_while_it_is_back(void **state)
 	nothing_told(); /* its writes may still be held */
 }
 
-static void a_corrected_target_gets_what_waits(void **state)
+static void a_corrected_target_gets_what_waits(void **)
 {
-	(void)state;
 	begin(1);
 	news[HERE].target[0].target = TARGET + 1;
 	set_vm(list.unit, "paused", THERE, VT_ORANGE);
@@ -488,9 +460,8 @@ static void a_corrected_target_gets_what_waits(void **state)
 	told_only("all clear");
 }
 
-static void a_restart_is_an_alarm(void **state)
+static void a_restart_is_an_alarm(void **)
 {
-	(void)state;
 	begin(1);
 	runs_on(list.unit, HERE);
 	pass(MINUTE);
@@ -515,9 +486,8 @@ static void a_restart_is_an_alarm(void **state)
 }
 
 /* It is told by the other one, unless it happens here. */
-static void only_one_host_judges(void **state)
+static void only_one_host_judges(void **)
 {
-	(void)state;
 	begin(2);
 	site.judges = false;
 	news[HERE].unit[1].value[VT_FORK] = 1;
@@ -528,9 +498,8 @@ static void only_one_host_judges(void **state)
 	told_only("fork (vm2)");
 }
 
-static void a_restart_is_told_unless_planned(void **state)
+static void a_restart_is_told_unless_planned(void **)
 {
-	(void)state;
 	begin(1);
 	runs_on(list.unit, HERE);
 	pass(MINUTE);
@@ -563,18 +532,16 @@ static void arrives_after_a_restart(bool fails_again)
 	pass(5);
 }
 
-static void a_failure_explains_only_one_start(void **state)
+static void a_failure_explains_only_one_start(void **)
 {
-	(void)state;
 	arrives_after_a_restart(false);
 	assert_int_equal(history.event[0].cause, ALARM_MOVE);
 	arrives_after_a_restart(true);
 	assert_int_equal(history.event[0].cause, ALARM_FAILOVER);
 }
 
-static void a_host_returns_with_its_vm(void **state)
+static void a_host_returns_with_its_vm(void **)
 {
-	(void)state;
 	begin(1);
 	for (int boots = 0; boots < 2; boots++) {
 		nothing_told();
@@ -587,9 +554,8 @@ static void a_host_returns_with_its_vm(void **state)
 	told_only("vm1 runs on host1 again, after host1 stopped answering");
 }
 
-static void a_pause_is_told_once(void **state)
+static void a_pause_is_told_once(void **)
 {
-	(void)state;
 	begin(1);
 	news[HERE].unit[0].value[VT_PAUSE_TIME] = (uint64_t)site.now - 1;
 	news[HERE].unit[0].value[VT_PAUSE_MS] = 400;
@@ -598,9 +564,8 @@ static void a_pause_is_told_once(void **state)
 	told_only("all clear");
 }
 
-static void short_outages_are_not_one_long_one(void **state)
+static void short_outages_are_not_one_long_one(void **)
 {
-	(void)state;
 	begin(1);
 	for (int i = 0; i < 10; i++) {
 		set_vm(list.unit, "off", THERE, VT_RED);
@@ -611,9 +576,8 @@ static void short_outages_are_not_one_long_one(void **state)
 	nothing_told();
 }
 
-static void a_cleanup_is_no_failure(void **state)
+static void a_cleanup_is_no_failure(void **)
 {
-	(void)state;
 	begin(1);
 	crm.failure[crm.failures++] =
 	    (struct pacemaker_failure){.rsc = "vm1-mirror", .node = "host1", .when = "Monday"};

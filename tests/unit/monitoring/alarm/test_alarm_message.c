@@ -16,9 +16,8 @@ static struct alarm_outbox outbox;
 static int64_t now;
 static char text[2 * ALARM_TEXT_MAX];
 
-static int begin(void **state)
+static int begin(void **)
 {
-	(void)state;
 	history.count = outbox.failures = 0;
 	now = 1800000000;
 	return 0;
@@ -74,10 +73,9 @@ static unsigned times_said(const char *words)
 	return count;
 }
 
-static void what_is_alike_is_said_once(void **state)
+static void what_is_alike_is_said_once(void **)
 {
 	char unit[16], words[128];
-	(void)state;
 	for (int i = 1; i <= 22; i++) {
 		snprintf(unit, sizeof unit, "vm%d", i);
 		snprintf(words, sizeof words, "@ runs since 03:12:%02d. Nothing is lost.", i);
@@ -97,9 +95,8 @@ static void what_is_alike_is_said_once(void **state)
 			 1);
 }
 
-static void another_host_is_not_alike(void **state)
+static void another_host_is_not_alike(void **)
 {
-	(void)state;
 	add(ALARM_PAUSED, "a", "@ is paused on host1.");
 	add(ALARM_PAUSED, "b", "@ is paused on host1.");
 	add(ALARM_PAUSED, "c", "@ is paused on host2.");
@@ -107,11 +104,10 @@ static void another_host_is_not_alike(void **state)
 	assert_int_equal(times_said("is paused"), 3);
 }
 
-static void the_largest_history_is_told_within_bounds(void **state)
+static void the_largest_history_is_told_within_bounds(void **)
 {
 	char host[VT_HOST_NAME_MAX + 1] = "";
 	size_t told = 0;
-	(void)state;
 	memset(host, 'h', sizeof host - 1);
 	for (unsigned i = 0; i < 300; i++) {
 		struct alarm_event *e = add(i % ALARM_ALARMS, "", "");
@@ -129,9 +125,8 @@ static void the_largest_history_is_told_within_bounds(void **state)
 	assert_int_equal(alarm_waiting(&history, TARGET), 0);
 }
 
-static void a_failed_message_blocks_nothing(void **state)
+static void a_failed_message_blocks_nothing(void **)
 {
-	(void)state;
 	add(ALARM_DOWN, "a", "It always fails.");
 	write_next("a");
 	alarm_message_failed(&outbox, &history, false, now);
@@ -158,11 +153,10 @@ static void a_failed_message_blocks_nothing(void **state)
 	}
 }
 
-static void a_refusal_is_not_tried_for_ever(void **state)
+static void a_refusal_is_not_tried_for_ever(void **)
 {
 	unsigned tries = 0;
 	enum alarm_disposition fate = ALARM_REPEATED;
-	(void)state;
 	add(ALARM_DOWN, "a", "It is refused.");
 	for (int minute = 0; minute < 2 * DAY / 60; minute++)
 		if (is_due(60)) {
@@ -180,10 +174,9 @@ static void a_refusal_is_not_tried_for_ever(void **state)
 	assert_int_equal(alarm_waiting(&history, TARGET), 0);
 }
 
-static void an_answer_keeps_no_secret(void **state)
+static void an_answer_keeps_no_secret(void **)
 {
 	char answer[] = "user me, p@ss: no topic 'S3CRET' in the meantime; token=xyz";
-	(void)state;
 	alert_redact_url(answer, "ntfy://me:p%40ss@example.org/s3cret?token=xyz");
 	assert_string_equal(answer, "user **, ****: no topic '******' in the meantime; token=***");
 }

@@ -52,18 +52,16 @@ static void mail_leaves(void)
 	pass(1);
 }
 
-static void a_dead_host_is_named(void **state)
+static void a_dead_host_is_named(void **)
 {
-	(void)state;
 	switch_is_away();
 	mail_leaves();
 	told_only("make sure that host1 is off.\nRun on host2:\n    vmtwin lost host1\n");
 	last_has("only if `vmtwin status` still advises it");
 }
 
-static void a_return_during_the_delivery_is_told(void **state)
+static void a_return_during_the_delivery_is_told(void **)
 {
-	(void)state;
 	switch_is_away();
 	host1_answers();
 	pass(2);
@@ -77,9 +75,8 @@ static void a_return_during_the_delivery_is_told(void **state)
 	told_only("vmtwin lost host1");
 }
 
-static void an_ended_cause_has_no_command(void **state)
+static void an_ended_cause_has_no_command(void **)
 {
-	(void)state;
 	for (int judges = 0; judges < 2; judges++) {
 		switch_is_away();
 		site.judges = judges;
@@ -94,9 +91,8 @@ static void an_ended_cause_has_no_command(void **state)
 }
 
 /* The network may have returned a moment ago, so that this host does not know it yet. */
-static void a_repeated_message_names_no_host_at_first(void **state)
+static void a_repeated_message_names_no_host_at_first(void **)
 {
-	(void)state;
 	switch_is_away();
 	const struct alarm_moment at = {.now = site.now, .repeats = true};
 	assert_true(alarm_message_select_next(&outbox, &history, TARGET, at));
@@ -114,9 +110,8 @@ static void a_repeated_message_names_no_host_at_first(void **state)
 	told_only("vmtwin lost host1");
 }
 
-static void programs_get_no_old_command(void **state)
+static void programs_get_no_old_command(void **)
 {
-	(void)state;
 	switch_is_away();
 	host1_answers();
 	pass(2);
@@ -128,9 +123,8 @@ static void programs_get_no_old_command(void **state)
 	json_object_put(json);
 }
 
-static void a_lasting_cause_gets_the_present_advice(void **state)
+static void a_lasting_cause_gets_the_present_advice(void **)
 {
-	(void)state;
 	switch_is_away();
 	host1_answers();
 	set_vm(list.unit, "paused", HERE, VT_ORANGE);
@@ -141,9 +135,8 @@ static void a_lasting_cause_gets_the_present_advice(void **state)
 	last_lacks("vmtwin lost");
 }
 
-static void a_command_in_the_text_is_renewed_too(void **state)
+static void a_command_in_the_text_is_renewed_too(void **)
 {
-	(void)state;
 	begin_here();
 	server_down = true;
 	waits_for_host1("only if that fails is `vmtwin lost host1` needed", "");
@@ -153,9 +146,8 @@ static void a_command_in_the_text_is_renewed_too(void **state)
 	told_only("it will go on");
 }
 
-static void no_host_is_given_up_in_doubt(void **state)
+static void no_host_is_given_up_in_doubt(void **)
 {
-	(void)state;
 	switch_is_away();
 	host1_answers();
 	set_vm(list.unit, "?", HERE, VT_ORANGE);
@@ -165,9 +157,8 @@ static void no_host_is_given_up_in_doubt(void **state)
 	last_lacks("is off");
 }
 
-static void a_host_that_sees_less_keeps_the_words(void **state)
+static void a_host_that_sees_less_keeps_the_words(void **)
 {
-	(void)state;
 	begin(1);
 	server_down = true;
 	set_vm(list.unit, "paused", THERE, VT_ORANGE);
@@ -179,9 +170,8 @@ static void a_host_that_sees_less_keeps_the_words(void **state)
 	told_only("virsh resume vm1");
 }
 
-static void the_end_is_not_guessed_by_a_bystander(void **state)
+static void the_end_is_not_guessed_by_a_bystander(void **)
 {
-	(void)state;
 	begin(1);
 	site.judges = false;
 	alarm_merge(&history, &(struct alarm_event){.id = 1,
@@ -194,9 +184,8 @@ static void the_end_is_not_guessed_by_a_bystander(void **state)
 	told_only("sick disk (host1)\n");
 }
 
-static void what_was_told_as_over_is_told_when_it_returns(void **state)
+static void what_was_told_as_over_is_told_when_it_returns(void **)
 {
-	(void)state;
 	switch_is_away();
 	host1_answers();
 	mail_leaves();
@@ -210,9 +199,8 @@ static void what_was_told_as_over_is_told_when_it_returns(void **state)
 	told_only("vmtwin lost host1");
 }
 
-static void the_time_is_the_last_beginning(void **state)
+static void the_time_is_the_last_beginning(void **)
 {
-	(void)state;
 	begin_here();
 	host1_is_missed();
 	pass(40);
@@ -224,9 +212,8 @@ static void the_time_is_the_last_beginning(void **state)
 	assert_int_equal(alarm_last(&history, ALARM_PAUSED, "vm1", NULL)->began, site.now - 29);
 }
 
-static void also_if_it_begins_anew_while_the_alarm_waits(void **state)
+static void also_if_it_begins_anew_while_the_alarm_waits(void **)
 {
-	(void)state;
 	switch_is_away();
 	host1_answers();
 	pass(10);
@@ -236,9 +223,8 @@ static void also_if_it_begins_anew_while_the_alarm_waits(void **state)
 	last_has("vmtwin lost host1");
 }
 
-static void the_end_is_the_first_one(void **state)
+static void the_end_is_the_first_one(void **)
 {
-	(void)state;
 	begin(1);
 	news[HERE].unit[0].value[VT_PAUSE_TIME] = (uint64_t)site.now - 1;
 	pass(10);
@@ -262,9 +248,8 @@ static void add_event(enum alarm_cause cause, const char *unit, bool ended)
 		outbox.message.id[outbox.message.count++] = e.id;
 }
 
-static void a_subject_has_whole_words_and_each_name_once(void **state)
+static void a_subject_has_whole_words_and_each_name_once(void **)
 {
-	(void)state;
 	begin(1);
 	outbox.message = (struct alarm_message){.notice = ALARM_NOTICE_ALL_CLEAR};
 	for (int i = 0; i < 3; i++) {

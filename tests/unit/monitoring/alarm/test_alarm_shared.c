@@ -34,9 +34,8 @@ static void add(struct alarm_history *h, uint64_t id, enum alarm_cause cause, bo
 					     .text = "<b>\"x\"</b>"});
 }
 
-static void histories_converge(void **state)
+static void histories_converge(void **)
 {
-	(void)state;
 	one.count = two.count = 0;
 	add(&one, 1, ALARM_DOWN, false);
 	tell(&one, &two);
@@ -59,9 +58,8 @@ static void histories_converge(void **state)
 	assert_false(one.changed); /* else they would echo for ever */
 }
 
-static void what_is_needed_stays(void **state)
+static void what_is_needed_stays(void **)
 {
-	(void)state;
 	one.count = 0;
 	add(&one, 1, ALARM_FAILOVER, true);
 	add(&one, 2, ALARM_FAILOVER, true);
@@ -90,9 +88,8 @@ static void meet(void)
 	b.host[0] = 'b';
 }
 
-static void one_judges(void **state)
+static void one_judges(void **)
 {
-	(void)state;
 	meet();
 	for (unsigned i = 0; i < 3 * 16; i++) {
 		a.vmtwind = i & 1;
@@ -106,9 +103,8 @@ static void one_judges(void **state)
 	assert_true(alarm_should_judge(&b, NULL));
 }
 
-static void a_failure_passes_the_turn(void **state)
+static void a_failure_passes_the_turn(void **)
 {
-	(void)state;
 	meet();
 	for (int i = 0; i < 50; i++)
 		alarm_record_delivery(a.target, NULL, false);

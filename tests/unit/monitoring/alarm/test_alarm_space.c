@@ -8,9 +8,8 @@
 static struct alarm_mount *const root = &news[THERE].mount[ALARM_ROOT];
 static struct alarm_mount *const boot = &news[THERE].mount[ALARM_BOOT];
 
-static void the_root_has_two_limits(void **state)
+static void the_root_has_two_limits(void **)
 {
-	(void)state;
 	begin(1);
 	*root = (struct alarm_mount){.free_bytes = 900 * MIB, .size_bytes = 10000 * MIB};
 	pass(2 * MINUTE);
@@ -24,18 +23,16 @@ static void the_root_has_two_limits(void **state)
 	told_only("host1 has enough space in / again");
 }
 
-static void a_large_root_needs_no_tenth(void **state)
+static void a_large_root_needs_no_tenth(void **)
 {
-	(void)state;
 	begin(1);
 	*root = (struct alarm_mount){.free_bytes = 3 * GIB, .size_bytes = 500 * GIB};
 	pass(HOUR);
 	nothing_told();
 }
 
-static void boot_needs_room_for_a_kernel(void **state)
+static void boot_needs_room_for_a_kernel(void **)
 {
-	(void)state;
 	begin(1);
 	*boot = (struct alarm_mount){100 * MIB, 236 * MIB, .kernel_bytes = 68 * MIB};
 	pass(HOUR);
@@ -48,9 +45,8 @@ static void boot_needs_room_for_a_kernel(void **state)
 	told_only("free in /boot. The next kernel needs about 68 MiB");
 }
 
-static void one_file_system_hides_no_other(void **state)
+static void one_file_system_hides_no_other(void **)
 {
-	(void)state;
 	begin(1);
 	*boot = (struct alarm_mount){1 * MIB, 236 * MIB, .kernel_bytes = 68 * MIB};
 	pass(HOUR);
@@ -60,9 +56,8 @@ static void one_file_system_hides_no_other(void **state)
 	told_only("file system that has vm1");
 }
 
-static void a_host_may_tell_of_none(void **state)
+static void a_host_may_tell_of_none(void **)
 {
-	(void)state;
 	begin(1);
 	*boot = (struct alarm_mount){1, 2, 3};
 	struct json_object *json = vt_json_begin();

@@ -16,9 +16,8 @@ static void networks_have(const char *own, const char *other)
 		u->host[THERE].network = other;
 }
 
-static void a_lost_ring_is_one_alarm_for_the_site(void **state)
+static void a_lost_ring_is_one_alarm_for_the_site(void **)
 {
-	(void)state;
 	begin(3);
 	networks_have("ring 1 to host1 is down", "ring 1 to host2 is down");
 	pass(MINUTE / 2);
@@ -33,9 +32,8 @@ static void a_lost_ring_is_one_alarm_for_the_site(void **state)
 	told_only("All networks work again");
 }
 
-static void so_is_a_bond_of_the_other_host(void **state)
+static void so_is_a_bond_of_the_other_host(void **)
 {
-	(void)state;
 	begin(1);
 	networks_have("", "eth1, a member of a bond, is down");
 	pass(2 * MINUTE);
@@ -45,9 +43,8 @@ static void so_is_a_bond_of_the_other_host(void **state)
 	assert_int_equal(alarm_last(&history, ALARM_NETWORK, "", NULL)->ended, 0);
 }
 
-static void so_is_a_fence_device_that_has_a_stand_in(void **state)
+static void so_is_a_fence_device_that_has_a_stand_in(void **)
 {
-	(void)state;
 	begin(2);
 	strcpy(list.unit[1].host[THERE].ready.failed_device, "bmc-host2");
 	pass(2 * MINUTE);

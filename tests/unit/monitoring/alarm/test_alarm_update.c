@@ -5,11 +5,10 @@
 #define NODE(value) "<node><attribute name='vmtwin_update' value='" value "'/></node>"
 #define ANSWER(nodes) "<a><summary/><node_attributes>" nodes "</node_attributes></a>"
 
-static void the_record_keeps_its_form(void **state)
+static void the_record_keeps_its_form(void **)
 {
 	static const char value[] = "1 host2 install 2sbl 900 1800000000 f1 apt-get has failed";
 	char text[VT_UPDATE_TEXT];
-	(void)state;
 	struct vt_update u = vt_update_read(value);
 	assert_true(u.step == VT_UPDATE_INSTALL && u.second && u.restart && u.reboot && u.late);
 	assert_string_equal(vt_update_value(&u, text), value);
@@ -17,9 +16,8 @@ static void the_record_keeps_its_form(void **state)
 	assert_int_equal(vt_update_read("1 host2 install").step, VT_UPDATE_NONE);
 }
 
-static void the_second_turn_counts(void **state)
+static void the_second_turn_counts(void **)
 {
-	(void)state;
 	pacemaker_parse(&crm, ANSWER(NODE("1 b begin 2 9 9 0") NODE("1 a trial 1 9 9 1")));
 	assert_string_equal(crm.update.host, "b");
 	pacemaker_parse(&crm, ANSWER(NODE("1 a trial 1 9 9 1") NODE("1 b begin 2 9 9 0")));
@@ -28,9 +26,8 @@ static void the_second_turn_counts(void **state)
 	assert_int_equal(crm.update.step, VT_UPDATE_NONE);
 }
 
-static void no_package_is_installed_without_a_new_standby(void **state)
+static void no_package_is_installed_without_a_new_standby(void **)
 {
-	(void)state;
 	for (enum vt_update_step step = VT_UPDATE_BEGIN; step < VT_UPDATE_STEPS; step++) {
 		struct vt_update u = {.step = step, .why = "trouble"};
 		vt_update_resume(&u, false, 1000);
@@ -42,9 +39,8 @@ static void no_package_is_installed_without_a_new_standby(void **state)
 	}
 }
 
-static void a_late_host_is_one_alarm_until_a_person_goes_on(void **state)
+static void a_late_host_is_one_alarm_until_a_person_goes_on(void **)
 {
-	(void)state;
 	begin(2);
 	crm.nodes = 1;
 	crm.node[0] = (struct pacemaker_node){.name = "host1", .online = true};

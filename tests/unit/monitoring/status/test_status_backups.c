@@ -5,12 +5,11 @@
 #include "monitoring/alarm/host_report.h"
 #include "base/text/json_read.h"
 
-static void the_later_outcome_counts_whatever_its_clock_said(void **state)
+static void the_later_outcome_counts_whatever_its_clock_said(void **)
 {
 	struct status_backups a = {.last[VT_GOOD_BACKUP] = {.time = 9000, .order = 1},
 				   .last[VT_FAILED_BACKUP] = {.time = 9001, .order = 2}},
 			      b = {.last[VT_GOOD_BACKUP] = {.time = 100, .order = 3}}, was = a;
-	(void)state;
 	assert_non_null(status_outcome(&a, VT_FAILED_BACKUP));
 	status_backups_add(&a, &b);
 	status_backups_add(&b, &was);
@@ -19,13 +18,12 @@ static void the_later_outcome_counts_whatever_its_clock_said(void **state)
 	assert_null(status_outcome(&a, VT_FAILED_BACKUP));
 }
 
-static void a_damaged_backup_is_not_the_last_good_one(void **state)
+static void a_damaged_backup_is_not_the_last_good_one(void **)
 {
 	struct status_backups b = {.since = 1000,
 				   .max_age_s = 100,
 				   .last[VT_GOOD_BACKUP] = {.time = 2000, .order = 1},
 				   .last[VT_DAMAGED_BACKUP] = {.time = 2000, .order = 2}};
-	(void)state;
 	assert_null(status_outcome(&b, VT_GOOD_BACKUP));
 	assert_true(status_backup_is_overdue(&b, 2001));
 	b.last[VT_GOOD_BACKUP].order = 3;
@@ -33,10 +31,9 @@ static void a_damaged_backup_is_not_the_last_good_one(void **state)
 	assert_int_equal(status_good_backup_time(&b), 2000);
 }
 
-static void one_host_that_wants_backups_is_enough(void **state)
+static void one_host_that_wants_backups_is_enough(void **)
 {
 	struct status_backups b = {.since = 0};
-	(void)state;
 	assert_false(status_backups_exist(&b) || status_backup_is_overdue(&b, 5000));
 	status_backups_add(&b, &(struct status_backups){.since = 1000, .max_age_s = 100});
 	status_backups_add(&b, &(struct status_backups){.since = 1090, .max_age_s = 100});
@@ -48,11 +45,10 @@ static void one_host_that_wants_backups_is_enough(void **state)
 	assert_true(status_backup_is_overdue(&b, 1101));
 }
 
-static void news_carries_them_and_tells_an_older_release(void **state)
+static void news_carries_them_and_tells_an_older_release(void **)
 {
 	static struct alarm_host_report sent, got;
 	struct json_object *json = vt_json_begin();
-	(void)state;
 	sent.backup[sent.backups++] =
 	    (struct status_backups){.unit = "vm1",
 				    .since = 5,

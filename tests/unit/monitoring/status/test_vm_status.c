@@ -13,9 +13,8 @@ static struct pacemaker_state crm;
 static const struct status_unit *const unit = look.list.unit;
 static struct pacemaker_node *const host2 = &crm.node[1];
 
-static int well(void **state)
+static int well(void **)
 {
-	(void)state;
 	memset(&crm, 0, sizeof crm);
 	crm.coordinator = crm.quorate = true;
 	crm.node[crm.nodes++] = (struct pacemaker_node){.name = "host1", .online = true};
@@ -71,9 +70,8 @@ static bool is_shown(const char *words)
 	return strstr(text, words) != NULL;
 }
 
-static void the_worst_condition_is_first(void **state)
+static void the_worst_condition_is_first(void **)
 {
-	(void)state;
 	degrade("disk vdc is not mirrored");
 	see("vm-unmirrored=vdc;vm-paused=paused by a user;");
 	assert_int_equal(unit->vm.state, VT_VM_PAUSED);
@@ -89,9 +87,8 @@ static void the_worst_condition_is_first(void **state)
 	assert_false(is_shown("vdc"));
 }
 
-static void a_job_that_has_stopped_the_vm_is_the_cause(void **state)
+static void a_job_that_has_stopped_the_vm_is_the_cause(void **)
 {
-	(void)state;
 	crm.resource[0].disabled = true;
 	crm.resource[0].node[0] = '\0';
 	see("job=revert;job-phase=stopping;job-command=vmtwin revert vm1;");
@@ -101,9 +98,8 @@ static void a_job_that_has_stopped_the_vm_is_the_cause(void **state)
 	assert_string_equal(unit->vm.command, "vmtwin start vm1");
 }
 
-static void an_outdated_copy_does_not_tell_of_a_job(void **state)
+static void an_outdated_copy_does_not_tell_of_a_job(void **)
 {
-	(void)state;
 	see("uptodate=0;job=revert;job-phase=replacing;job-command=vmtwin revert vm1;");
 	assert_false(is_shown("vmtwin revert vm1"));
 	see("uptodate=0;job=delete;job-phase=leaving;job-command=vmtwin delete vm1;");
@@ -113,9 +109,8 @@ static void an_outdated_copy_does_not_tell_of_a_job(void **state)
 	assert_false(is_shown("vmtwin delete vm1"));
 }
 
-static void a_full_host_offers_the_other_one(void **state)
+static void a_full_host_offers_the_other_one(void **)
 {
-	(void)state;
 	degrade("domain vm1 is paused until there is space");
 	see("vm-no-space=/srv/vm1;");
 	assert_string_equal(unit->vm.command, "vmtwin move vm1 --restart");
@@ -123,9 +118,8 @@ static void a_full_host_offers_the_other_one(void **state)
 	assert_int_equal(status_colour_shown(unit, 0), VT_GREEN);
 }
 
-static void a_dirty_image_has_a_way_out(void **state)
+static void a_dirty_image_has_a_way_out(void **)
 {
-	(void)state;
 	degrade("a crash has left an image dirty");
 	see("vm-dirty=/srv/vm1/base;");
 	assert_int_equal(unit->vm.state, VT_VM_RUNNING);
@@ -134,9 +128,8 @@ static void a_dirty_image_has_a_way_out(void **state)
 	assert_true(is_shown("run `qemu-img check -r all -f qcow2 '/srv/my base'` on host2"));
 }
 
-static void a_vm_may_run_past_the_cluster(void **state)
+static void a_vm_may_run_past_the_cluster(void **)
 {
-	(void)state;
 	see("vm-runs=1;");
 	assert_false(unit->vm.stray);
 	crm.resource[0].node[0] = '\0';
@@ -155,9 +148,8 @@ static void a_vm_may_run_past_the_cluster(void **state)
 	assert_int_equal(status_colour_shown(unit, 1), VT_ORANGE);
 }
 
-static void unprotected_vms_are_named(void **state)
+static void unprotected_vms_are_named(void **)
 {
-	(void)state;
 	see("unprotected=3;unprotected-names=DC01/a b/;");
 	assert_true(is_shown("running only on host2: DC01, a b and 1 more;"));
 	assert_true(is_shown("\"running_unprotected\""));
@@ -166,18 +158,16 @@ static void unprotected_vms_are_named(void **state)
 	assert_false(is_shown("protected"));
 }
 
-static void the_table_is_the_same_on_both_hosts(void **state)
+static void the_table_is_the_same_on_both_hosts(void **)
 {
-	(void)state;
 	see("host=host0;");
 	assert_true(is_shown("vm1   host0"));
 	see("");
 	assert_true(is_shown("vm1   host1"));
 }
 
-static void a_pause_ends(void **state)
+static void a_pause_ends(void **)
 {
-	(void)state;
 	see("vm-paused=paused by a user;");
 	assert_int_equal(unit->vm.state, VT_VM_RUNNING);
 	degrade("domain vm1 is paused by a user");
@@ -186,9 +176,8 @@ static void a_pause_ends(void **state)
 	assert_int_equal(unit->vm.colour, VT_ORANGE);
 }
 
-static void a_host_without_vmtwind_has_only_the_reason(void **state)
+static void a_host_without_vmtwind_has_only_the_reason(void **)
 {
-	(void)state;
 	degrade("domain vm1 is paused by a user");
 	see("");
 	assert_true(unit->vm.cause_unreported);
@@ -207,9 +196,8 @@ static void host2_is(const char *facts, const char *word)
 	json_object_put(json);
 }
 
-static void a_host_has_a_state(void **state)
+static void a_host_has_a_state(void **)
 {
-	(void)state;
 	host2_is("", "in-service");
 	host2->standby = true;
 	host2_is("", "standby");
@@ -225,9 +213,8 @@ static void a_host_has_a_state(void **state)
 	host2_is("", "stopped");
 }
 
-static void nothing_is_typed_on_a_dead_host(void **state)
+static void nothing_is_typed_on_a_dead_host(void **)
 {
-	(void)state;
 	see("member=no;ready=no;ready-text=no network;ready-command=start it;");
 	assert_true(is_shown("when host2 is back, run `start it` there"));
 	assert_string_equal(status_health_of(unit).command, "");
@@ -237,9 +224,8 @@ static void nothing_is_typed_on_a_dead_host(void **state)
 	assert_string_equal(status_health_of(unit).host, "host1");
 }
 
-static void a_takeover_starts_the_other_vms_too(void **state)
+static void a_takeover_starts_the_other_vms_too(void **)
 {
-	(void)state;
 	crm.resource[crm.resources++] =
 	    (struct pacemaker_resource){.node = "host1", .kind = PACEMAKER_VM};
 	see("");
@@ -251,9 +237,8 @@ static void a_takeover_starts_the_other_vms_too(void **state)
 	assert_true(is_shown("after about 12 s, or 52 s if it is the last of 21 VMs"));
 }
 
-static void a_half_restored_vm_is_not_to_be_started(void **state)
+static void a_half_restored_vm_is_not_to_be_started(void **)
 {
-	(void)state;
 	crm.resource[0].disabled = true;
 	crm.resource[0].node[0] = '\0';
 	see("ready=no;job=restore;job-phase=replacing;job-command=vmtwin restore vm1;");
@@ -268,9 +253,8 @@ static void lose_quorum(void)
 	host2->unclean = true;
 }
 
-static void an_answering_host_is_not_given_up(void **state)
+static void an_answering_host_is_not_given_up(void **)
 {
-	(void)state;
 	lose_quorum();
 	see("member=no;");
 	assert_string_equal(unit->vm.command, "vmtwin lost host2");
@@ -279,17 +263,15 @@ static void an_answering_host_is_not_given_up(void **state)
 	assert_true(is_shown("host2 answers, but Pacemaker has not taken it back yet"));
 }
 
-static void unstandby_needs_no_host(void **state)
+static void unstandby_needs_no_host(void **)
 {
-	(void)state;
 	see("ready=no;ready-text=in standby;ready-command=vmtwin unstandby host2;");
 	assert_true(is_shown("not ready: in standby; run `vmtwin unstandby host2`\n"));
 }
 
-static void the_table_fits_into_80_columns(void **state)
+static void the_table_fits_into_80_columns(void **)
 {
 	char text[8192] = "";
-	(void)state;
 	lose_quorum();
 	see("member=no;held=1;text=the worker has no quorum;");
 	setenv("COLUMNS", "80", 1);

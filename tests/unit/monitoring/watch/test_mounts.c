@@ -9,12 +9,11 @@
 
 #include "monitoring/watch/mounts.h"
 
-static void a_kernel_is_the_largest_image_and_initrd(void **state)
+static void a_kernel_is_the_largest_image_and_initrd(void **)
 {
 	static const char *const names[] = {"vmlinuz-1", "vmlinuz-2", "initrd.img-1", "memtest"};
 	static const off_t bytes[] = {8, 9, 60, 1000};
 	char dir[] = "/tmp/vmtwin-boot-XXXXXX";
-	(void)state;
 	assert_non_null(mkdtemp(dir));
 	assert_int_equal(watch_kernel_bytes(dir), 0);
 	int at = open(dir, O_RDONLY | O_CLOEXEC);

@@ -29,17 +29,15 @@ static void ask(const char *answer, bool pluggable, const char *expected)
 	assert_string_equal(text, expected);
 }
 
-static int forget(void **state)
+static int forget(void **)
 {
-	(void)state;
 	json_object_put(memory);
 	memory = NULL;
 	return 0;
 }
 
-static void a_drive_that_dies_stays_in_trouble(void **state)
+static void a_drive_that_dies_stays_in_trouble(void **)
 {
-	(void)state;
 	ask(FAILS, false, "SMART expects the failure of /dev/sda");
 	ask(IS_MUTE, false, "SMART no longer gets an answer from /dev/sda");
 	ask(NULL, false, "SMART no longer gets an answer from /dev/sda");
@@ -47,17 +45,15 @@ static void a_drive_that_dies_stays_in_trouble(void **state)
 	ask(NULL, false, "SMART no longer gets an answer from /dev/sda");
 }
 
-static void one_without_smart_or_on_usb_may_be_silent(void **state)
+static void one_without_smart_or_on_usb_may_be_silent(void **)
 {
-	(void)state;
 	ask(IS_MUTE, false, "");
 	ask(PASSES, true, "");
 	ask(NULL, true, "");
 }
 
-static void heat_is_not_called_a_failure(void **state)
+static void heat_is_not_called_a_failure(void **)
 {
-	(void)state;
 	ask(IS_HOT, false, "SMART warns of the temperature of /dev/sda");
 	ask(IS_HOT_AND_WORN, false, "SMART expects the failure of /dev/sda");
 }

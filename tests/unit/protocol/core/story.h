@@ -44,9 +44,8 @@ static inline void hear_all(unsigned h)
 		;
 }
 
-static inline int prim_second(void **state)
+static inline int prim_second(void **)
 {
-	(void)state;
 	world_init(&w, 42, NULL);
 	settle(2000);
 	assert_int_equal(promote(0, 500), 0);

@@ -45,9 +45,8 @@ static void promote(unsigned h, unsigned wait_ms)
 	settle(wait_ms);
 }
 
-static int prim_second(void **state)
+static int prim_second(void **)
 {
-	(void)state;
 	world_init(&w, 42, NULL);
 	settle(2000);
 	promote(0, 500);
@@ -59,16 +58,14 @@ static enum core_rule rule(unsigned h)
 	return core_advise(&w.host[h].core, w.now).rule;
 }
 
-static void in_step(void **state)
+static void in_step(void **)
 {
-	(void)state;
 	assert_int_equal(rule(0), CORE_RULE_USED);
 	assert_int_equal(rule(1), CORE_RULE_PAIR);
 }
 
-static void the_gate(void **state)
+static void the_gate(void **)
 {
-	(void)state;
 	world_power_off(&w, 0);
 	settle(500);
 	assert_int_equal(rule(1), CORE_RULE_GATE);
@@ -80,9 +77,8 @@ static void the_gate(void **state)
 	assert_int_equal(rule(1), CORE_RULE_USED);
 }
 
-static void held_writes(void **state)
+static void held_writes(void **)
 {
-	(void)state;
 	world_power_off(&w, 1);
 	settle(500);
 	assert_int_equal(rule(0), CORE_RULE_HELD);
@@ -91,9 +87,8 @@ static void held_writes(void **state)
 	assert_int_equal(rule(0), CORE_RULE_USED);
 }
 
-static void both_off_one_back(void **state)
+static void both_off_one_back(void **)
 {
-	(void)state;
 	world_power_off(&w, 1);
 	world_power_off(&w, 0);
 	world_power_on(&w, 1);
@@ -102,9 +97,8 @@ static void both_off_one_back(void **state)
 	assert_int_equal(core_advise(&w.host[1].core, w.now).loss, CORE_LOSS_UNCERTAIN);
 }
 
-static void standings(void **state)
+static void standings(void **)
 {
-	(void)state;
 	struct core_state *s = &w.host[1].core;
 	s->role = CORE_SECONDARY;
 	s->phase = CORE_APART;
@@ -139,9 +133,8 @@ static void standings(void **state)
 	look_at(1);
 }
 
-static void first_contact_and_cuts(void **state)
+static void first_contact_and_cuts(void **)
 {
-	(void)state;
 	world_init(&w, 7, NULL);
 	look_at(0);
 	look_at(1);
@@ -157,9 +150,8 @@ static void first_contact_and_cuts(void **state)
 }
 
 /* With failover = manual the fencing that has succeeded is not what the unit waits for. */
-static void waits_for_its_operator(void **state)
+static void waits_for_its_operator(void **)
 {
-	(void)state;
 	struct core_state *s = &w.host[1].core;
 	s->config.manual_failover = true;
 	world_power_off(&w, 0);
@@ -185,9 +177,8 @@ static void waits_for_its_operator(void **state)
 	assert_true(core_summarize(s, w.now).score > 0);
 }
 
-static void names_are_put_in(void **state)
+static void names_are_put_in(void **)
 {
-	(void)state;
 	char out[64], tiny[5];
 	core_expand(out, sizeof out, "%P left %T; 5% %X%", "host2", "at noon");
 	assert_string_equal(out, "host2 left at noon; 5% %X%");

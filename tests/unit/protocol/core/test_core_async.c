@@ -5,9 +5,8 @@
 #include "protocol/core/advice.h"
 #include "protocol/core/internal.h"
 
-static int async_pair(void **state)
+static int async_pair(void **)
 {
-	(void)state;
 	world_init(&w, 42, NULL);
 	for (unsigned h = 0; h < 2; h++) {
 		w.host[h].mode = VT_ASYNC;
@@ -27,9 +26,8 @@ static bool tail_marked(unsigned h)
 }
 
 /* Within the lag bound writes go on while the link is away. */
-static void lost_link_holds_nothing(void **state)
+static void lost_link_holds_nothing(void **)
 {
-	(void)state;
 	world_cut_link(&w);
 	world_settle(&w);
 	assert_int_equal(w.host[0].core.phase, CORE_LOST);
@@ -40,9 +38,8 @@ static void lost_link_holds_nothing(void **state)
 
 /* Beyond the bound writes wait under the policy PAIR. The VM that is to be ended by force must not
  * hang in them (TRAPS 19). */
-static void lost_link_fails_writes_on_request(void **state)
+static void lost_link_fails_writes_on_request(void **)
 {
-	(void)state;
 	world_cut_link(&w);
 	world_settle(&w);
 	for (unsigned i = 0; i < SIM_AHEAD + 1; i++)
@@ -54,9 +51,8 @@ static void lost_link_fails_writes_on_request(void **state)
 }
 
 /* Without a token: the other host may go on alone at once, by the end of this one's vmtwind. */
-static void lost_link_holds_writes_of_the_uncertain(void **state)
+static void lost_link_holds_writes_of_the_uncertain(void **)
 {
-	(void)state;
 	world_kill_master(&w, 0);
 	world_settle(&w);
 	world_cut_link(&w);
@@ -66,9 +62,8 @@ static void lost_link_holds_writes_of_the_uncertain(void **state)
 
 /* The writer dies: what it had acknowledged and not sent is not here, and the log says so. Back
  * again, it is resynchronised: its tail is not what the unit goes on with. */
-static void tail_of_a_dead_writer_is_marked(void **state)
+static void tail_of_a_dead_writer_is_marked(void **)
 {
-	(void)state;
 	world_power_off(&w, 0);
 	world_fence(&w, 1);
 	settle(300);
@@ -81,9 +76,8 @@ static void tail_of_a_dead_writer_is_marked(void **state)
 }
 
 /* The other way round nothing can be missing: the writer has it all. */
-static void writer_that_goes_on_leaves_no_tail(void **state)
+static void writer_that_goes_on_leaves_no_tail(void **)
 {
-	(void)state;
 	world_power_off(&w, 1);
 	world_fence(&w, 0);
 	settle(3000);
@@ -92,9 +86,8 @@ static void writer_that_goes_on_leaves_no_tail(void **state)
 }
 
 /* What the receiver had not flushed outlasts its worker, but not its host. */
-static void receivers_cache_ends_with_its_boot(void **state)
+static void receivers_cache_ends_with_its_boot(void **)
 {
-	(void)state;
 	world_kill_worker(&w, 1);
 	world_start_worker(&w, 1);
 	assert_true(mode_ahead(&w.host[1].core));
@@ -112,9 +105,8 @@ static void stop(unsigned h)
 	assert_false(w.host[h].worker);
 }
 
-static void clean_leave_leaves_no_tail(void **state)
+static void clean_leave_leaves_no_tail(void **)
 {
-	(void)state;
 	stop(0);
 	assert_int_equal(w.host[0].disk.standing, CORE_OUTDATED);
 	assert_int_equal(w.host[1].disk.standing, CORE_SOLO);
@@ -138,9 +130,8 @@ static void leave_a_tail(enum core_event_type request)
 }
 
 /* This host does not call itself complete by leaving. Its end is evidence all the same. */
-static void unsent_tail_makes_no_clean_leave(void **state)
+static void unsent_tail_makes_no_clean_leave(void **)
 {
-	(void)state;
 	leave_a_tail(CORE_EVENT_STOP);
 	assert_false(w.host[0].worker);
 	assert_int_equal(w.host[0].disk.standing, CORE_PAIRED);
@@ -154,9 +145,8 @@ static void unsent_tail_makes_no_clean_leave(void **state)
 }
 
 /* Nor does it hand over: it pairs anew, and as the last writer brings over what it still owes. */
-static void unsent_tail_is_brought_over(void **state)
+static void unsent_tail_is_brought_over(void **)
 {
-	(void)state;
 	leave_a_tail(CORE_EVENT_DEMOTE);
 	assert_int_equal(w.host[0].core.role, CORE_SECONDARY);
 	assert_memory_not_equal(&w.host[0].cache, &w.host[1].cache, sizeof w.host[0].cache);
@@ -167,9 +157,8 @@ static void unsent_tail_is_brought_over(void **state)
 }
 
 /* The link is away for a moment while the VM is moved: what it owes is brought over after that. */
-static void demotion_waits_for_the_link(void **state)
+static void demotion_waits_for_the_link(void **)
 {
-	(void)state;
 	world_cut_link(&w);
 	world_settle(&w);
 	world_guest_write(&w, 0);
@@ -187,9 +176,8 @@ static void demotion_waits_for_the_link(void **state)
 }
 
 /* Nobody is there who could confirm anything. */
-static void demotion_waits_for_no_dead_host(void **state)
+static void demotion_waits_for_no_dead_host(void **)
 {
-	(void)state;
 	w.blocked[1] = true;
 	world_guest_write(&w, 0);
 	world_event_type(&w, 0, CORE_EVENT_DEMOTE);
@@ -203,9 +191,8 @@ static void demotion_waits_for_no_dead_host(void **state)
 
 /* Its tail is overwritten: a host that stepped back with one is the target, and the new era says
  * so. */
-static void tail_that_is_overwritten_is_marked(void **state)
+static void tail_that_is_overwritten_is_marked(void **)
 {
-	(void)state;
 	leave_a_tail(CORE_EVENT_DEMOTE);
 	ask_to_outdate(0, w.host[0].core.pairing);
 	assert_int_equal(w.host[0].disk.standing, CORE_OUTDATED);
@@ -219,9 +206,8 @@ static void tail_that_is_overwritten_is_marked(void **state)
 	assert_true(log->era[log->count - 2].flags & CORE_ERA_TAIL);
 }
 
-static void forced_era_marks_the_tail(void **state)
+static void forced_era_marks_the_tail(void **)
 {
-	(void)state;
 	world_power_off(&w, 0);
 	settle(300);
 	assert_int_equal(core_advise(&w.host[1].core, w.now).loss, CORE_LOSS_TAIL);
@@ -236,9 +222,8 @@ static void forced_era_marks_the_tail(void **state)
 
 /* It steps back when asked through the group; what the broken link still owes has not come by
  * that. */
-static void consent_says_nothing_of_the_tail(void **state)
+static void consent_says_nothing_of_the_tail(void **)
 {
-	(void)state;
 	world_event_type(&w, 0, CORE_EVENT_DEMOTE);
 	settle(500);
 	assert_int_equal(w.host[0].core.role, CORE_SECONDARY);
@@ -271,10 +256,9 @@ static void expect_mode(enum vt_mode mode)
 }
 
 /* While the VM runs. A release that does not know the mode is like a file with sync. */
-static void stricter_file_counts(void **state)
+static void stricter_file_counts(void **)
 {
 	uint64_t pairing = w.host[0].core.pairing;
-	(void)state;
 	expect_mode(VT_ASYNC);
 	for (unsigned h = 0; h < 2; h++) {
 		edit(h, VT_SEMI);
@@ -289,9 +273,8 @@ static void stricter_file_counts(void **state)
 }
 
 /* The other host's disk would say that it has everything. */
-static void ends_when_all_is_there(void **state)
+static void ends_when_all_is_there(void **)
 {
-	(void)state;
 	for (unsigned h = 0; h < 2; h++) {
 		w.blocked[1] = true;
 		world_guest_write(&w, 0);
@@ -310,9 +293,8 @@ static void ends_when_all_is_there(void **state)
 }
 
 /* The file was changed back before the other host was asked, and the link was away. */
-static void goes_on_after_all(void **state)
+static void goes_on_after_all(void **)
 {
-	(void)state;
 	w.blocked[1] = true;
 	world_guest_write(&w, 0);
 	edit(0, VT_SYNC);
@@ -328,9 +310,8 @@ static void goes_on_after_all(void **state)
 }
 
 /* Its disk says so first, and the writer loses power. Until then both had everything. */
-static void begins_there(void **state)
+static void begins_there(void **)
 {
-	(void)state;
 	edit(0, VT_SYNC);
 	world_guest_write(&w, 0);
 	world_settle(&w);
@@ -352,9 +333,8 @@ static void begins_there(void **state)
 
 /* The other host's file has ended the mode, and its disk says so. The link breaks before this host
  * hears of that. */
-static void end_was_not_heard(void **state)
+static void end_was_not_heard(void **)
 {
-	(void)state;
 	struct core_event e = {.type = CORE_EVENT_MODE, .u.mode = VT_SYNC};
 	w.host[1].mode = VT_SYNC;
 	world_event(&w, 1, &e);
@@ -376,9 +356,8 @@ static void end_was_not_heard(void **state)
 }
 
 /* A flush before it leaves would wait for the writes that go on coming. */
-static void stops_under_load(void **state)
+static void stops_under_load(void **)
 {
-	(void)state;
 	world_event_type(&w, 1, CORE_EVENT_STOP);
 	assert_int_equal(actions_of(1, CORE_ACTION_CPG_SEND), 1);
 	assert_int_equal(actions_of(1, CORE_ACTION_FLUSH), 0);
@@ -387,9 +366,8 @@ static void stops_under_load(void **state)
 }
 
 /* What both hosts had is not lost because the mode has changed since. */
-static void begins_flushed(void **state)
+static void begins_flushed(void **)
 {
-	(void)state;
 	edit(0, VT_SYNC);
 	world_guest_write(&w, 0);
 	world_settle(&w);
@@ -400,9 +378,8 @@ static void begins_flushed(void **state)
 }
 
 /* The VM has moved here. What it wrote there was in this host's cache only. */
-static void new_writer_has_flushed(void **state)
+static void new_writer_has_flushed(void **)
 {
-	(void)state;
 	world_guest_write(&w, 0);
 	world_settle(&w);
 	unsigned write = w.next_write - 1;
@@ -413,9 +390,8 @@ static void new_writer_has_flushed(void **state)
 }
 
 /* Nobody has gone on: what was flushed here is the newest, though the page cache is gone. */
-static void flushed_tail_survives_a_power_cut(void **state)
+static void flushed_tail_survives_a_power_cut(void **)
 {
-	(void)state;
 	w.blocked[1] = true;
 	world_guest_write(&w, 0);
 	world_guest_flush(&w, 0);
@@ -431,9 +407,8 @@ static void flushed_tail_survives_a_power_cut(void **state)
 }
 
 /* The other host may have gone alone since; no event has told this one yet. */
-static void slept_through_its_lease(void **state)
+static void slept_through_its_lease(void **)
 {
-	(void)state;
 	world_cut_link(&w);
 	world_settle(&w);
 	assert_int_equal(w.host[0].policy, CORE_POLICY_PAIR);
@@ -445,9 +420,8 @@ static void slept_through_its_lease(void **state)
 	assert_int_equal(w.host[0].req_count, 1);
 }
 
-static void flush_needs_both_files_and_marks_nothing(void **state)
+static void flush_needs_both_files_and_marks_nothing(void **)
 {
-	(void)state;
 	edit(0, VT_FLUSH);
 	expect_mode(VT_SYNC);
 	edit(1, VT_FLUSH);

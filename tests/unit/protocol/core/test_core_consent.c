@@ -2,9 +2,8 @@
 /* Stories of the decision core. Consent: who steps back, and whose word counts. */
 #include "tests/unit/protocol/core/story.h"
 
-static void link_stays_down_peer_steps_back(void **state)
+static void link_stays_down_peer_steps_back(void **)
 {
-	(void)state;
 	world_cut_link(&w);
 	settle(3000);
 	assert_int_equal(w.host[0].core.policy, CORE_POLICY_SOLO);
@@ -17,9 +16,8 @@ static void link_stays_down_peer_steps_back(void **state)
 }
 
 /* A primary, a solo host and one of another pairing do not step back. */
-static void consent_has_rules(void **state)
+static void consent_has_rules(void **)
 {
-	(void)state;
 	uint64_t pairing = w.host[0].core.pairing;
 	ask_to_outdate(0, pairing);
 	assert_int_equal(w.host[0].disk.standing, CORE_PAIRED);
@@ -36,9 +34,8 @@ static void consent_has_rules(void **state)
 }
 
 /* An answer to nothing, or to a request of before, is no consent (TRAPS 10). */
-static void stale_consent_is_nothing(void **state)
+static void stale_consent_is_nothing(void **)
 {
-	(void)state;
 	struct core_event e = {.type = CORE_EVENT_MSG};
 	e.u.msg.sender = w.host[1].master_id;
 	e.u.msg.msg.type = CORE_MSG_OUTDATED;
@@ -54,9 +51,8 @@ static void stale_consent_is_nothing(void **state)
 }
 
 /* Who consents in the midst of a resync does not end that resync afterwards (TRAPS 3, 10). */
-static void consent_ends_a_resync(void **state)
+static void consent_ends_a_resync(void **)
 {
-	(void)state;
 	world_power_off(&w, 1);
 	world_fence(&w, 0);
 	world_power_on(&w, 1);
@@ -81,9 +77,8 @@ static void consent_ends_a_resync(void **state)
 
 /* A disk error of the one that has the data is no consent to the other that lost some of it and was
  * never in sync in this pairing. */
-static void unasked_consent_counts_in_sync_only(void **state)
+static void unasked_consent_counts_in_sync_only(void **)
 {
-	(void)state;
 	world_power_off(&w, 1);
 	lose_all(1);
 	world_event_type(&w, 0, CORE_EVENT_DEMOTE);
@@ -102,9 +97,8 @@ static void unasked_consent_counts_in_sync_only(void **state)
 
 /* Both want to go on: who hears its own request first refuses the other's, so that one of them
  * does. */
-static void crossed_requests_leave_one(void **state)
+static void crossed_requests_leave_one(void **)
 {
-	(void)state;
 	world_event_type(&w, 0, CORE_EVENT_DEMOTE);
 	settle(200);
 	world_cut_link(&w);
@@ -122,9 +116,8 @@ static void crossed_requests_leave_one(void **state)
 
 /* A request that nobody answered, in the pairing before, is no reason to refuse the other's in this
  * one. */
-static void unanswered_request_ends_with_its_pairing(void **state)
+static void unanswered_request_ends_with_its_pairing(void **)
 {
-	(void)state;
 	world_event_type(&w, 0, CORE_EVENT_DEMOTE);
 	settle(200);
 	assert_int_equal(promote(1, 500), 0); /* host2 has written last */

@@ -13,9 +13,8 @@ static void find_flaw(void)
 	assert_int_equal(w.host[1].flaw, SIM_FLAW_TOLD);
 }
 
-static void stream_goes_on_until_repaired(void **state)
+static void stream_goes_on_until_repaired(void **)
 {
-	(void)state;
 	find_flaw();
 	assert_int_equal(look(1).reason, CORE_REASON_FLAWED);
 	assert_int_equal(core_advise(&w.host[1].core, w.now).answer, CORE_NO);
@@ -29,9 +28,8 @@ static void stream_goes_on_until_repaired(void **state)
 	assert_int_equal(w.host[1].disk.standing, CORE_PAIRED);
 }
 
-static void no_takeover(void **state)
+static void no_takeover(void **)
 {
-	(void)state;
 	find_flaw();
 	world_power_off(&w, 0);
 	world_fence(&w, 1);
@@ -39,18 +37,16 @@ static void no_takeover(void **state)
 }
 
 /* A host that leaves cleanly hands its data to the other one. */
-static void no_heir(void **state)
+static void no_heir(void **)
 {
-	(void)state;
 	find_flaw();
 	world_event_type(&w, 0, CORE_EVENT_STOP);
 	settle(5000);
 	assert_int_equal(promote(1, 3000), -EPERM);
 }
 
-static void no_hand_over(void **state)
+static void no_hand_over(void **)
 {
-	(void)state;
 	find_flaw();
 	world_event_type(&w, 0, CORE_EVENT_DEMOTE);
 	settle(500);
@@ -58,9 +54,8 @@ static void no_hand_over(void **state)
 }
 
 /* Its page cache has survived and the primary's has not, which would make it the source. */
-static void restarts_forget_nothing(void **state)
+static void restarts_forget_nothing(void **)
 {
-	(void)state;
 	find_flaw();
 	world_kill_worker(&w, 1);
 	world_power_off(&w, 0);

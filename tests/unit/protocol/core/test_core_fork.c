@@ -15,9 +15,8 @@ static void force(unsigned h)
 
 /* host1 writes alone while host2 is copied anew, and gets these writes as well. Then the power cut
  * takes them from host1. It never flushed them, so its branch may go on without them. */
-static void power_cut_in_one_branch(void **state)
+static void power_cut_in_one_branch(void **)
 {
-	(void)state;
 	world_power_off(&w, 1);
 	world_power_on(&w, 1);
 	for (unsigned t = 0; t < 80 && w.host[0].core.phase != CORE_SOURCE; t++) {
@@ -44,9 +43,8 @@ static void power_cut_in_one_branch(void **state)
 
 /* A power cut may have taken writes from host2. Those that are left are flushed when it is forced,
  * so the next one takes nothing. */
-static void forced_copy_is_flushed(void **state)
+static void forced_copy_is_flushed(void **)
 {
-	(void)state;
 	for (unsigned i = 0; i < 16; i++) {
 		world_guest_write(&w, 0);
 		world_settle(&w);
@@ -66,9 +64,8 @@ static void forced_copy_is_flushed(void **state)
 }
 
 /* A host that lost a slot of its record does not say any more that it has written alone. */
-static void damaged_slot_in_one_branch(void **state)
+static void damaged_slot_in_one_branch(void **)
 {
-	(void)state;
 	world_power_off(&w, 1);
 	world_fence(&w, 0);
 	settle(500);

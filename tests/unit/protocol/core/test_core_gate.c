@@ -3,9 +3,8 @@
 #include "protocol/core/advice.h"
 #include "tests/unit/protocol/core/story.h"
 
-static void primary_dies_and_is_fenced(void **state)
+static void primary_dies_and_is_fenced(void **)
 {
-	(void)state;
 	world_power_off(&w, 0);
 	settle(500);
 	/* gone is not dead: without a fence record the promotion is not granted */
@@ -34,9 +33,8 @@ static void boots_before_its_fencing_is_told(unsigned h)
 	world_tell_fence(&w, 1 - h);
 }
 
-static void fenced_primary_is_back_early(void **state)
+static void fenced_primary_is_back_early(void **)
 {
-	(void)state;
 	boots_before_its_fencing_is_told(0);
 	assert_int_equal(promote(1, CORE_HEAR_MS + 300), 0);
 	world_start_worker(&w, 0);
@@ -44,18 +42,16 @@ static void fenced_primary_is_back_early(void **state)
 	assert_int_equal(look(0).colour, VT_GREEN);
 }
 
-static void fenced_secondary_is_back_early(void **state)
+static void fenced_secondary_is_back_early(void **)
 {
-	(void)state;
 	boots_before_its_fencing_is_told(1);
 	settle(300);
 	assert_int_equal(w.host[0].core.policy, CORE_POLICY_SOLO);
 }
 
 /* Only its vmtwind was restarted, so the fencer is wrong. */
-static void fenced_worker_that_is_heard_lives(void **state)
+static void fenced_worker_that_is_heard_lives(void **)
 {
-	(void)state;
 	const struct core_state *s = &w.host[1].core;
 	world_cut_ring(&w);
 	settle(500);
@@ -76,9 +72,8 @@ static void fenced_worker_that_is_heard_lives(void **state)
 }
 
 /* The fencing record that was there before the pairing proves nothing (TRAPS 7). */
-static void old_fence_record_is_no_evidence(void **state)
+static void old_fence_record_is_no_evidence(void **)
 {
-	(void)state;
 	world_power_off(&w, 0);
 	world_fence(&w, 1);
 	world_power_on(&w, 0);
@@ -88,9 +83,8 @@ static void old_fence_record_is_no_evidence(void **state)
 	assert_int_equal(promote(1, 9000), -EAGAIN);
 }
 
-static void secondary_dies_primary_freezes_until_fenced(void **state)
+static void secondary_dies_primary_freezes_until_fenced(void **)
 {
-	(void)state;
 	world_power_off(&w, 1);
 	settle(3000);
 	assert_int_equal(w.host[0].core.policy, CORE_POLICY_FROZEN);
@@ -99,9 +93,8 @@ static void secondary_dies_primary_freezes_until_fenced(void **state)
 	assert_int_equal(w.host[0].core.policy, CORE_POLICY_SOLO);
 }
 
-static void no_quorum_ends_with_the_lease(void **state)
+static void no_quorum_ends_with_the_lease(void **)
 {
-	(void)state;
 	world_cut_ring(&w);
 	world_cut_link(&w);
 	w.host[0].quorate = false;
@@ -120,9 +113,8 @@ static void no_quorum_ends_with_the_lease(void **state)
 }
 
 /* A proof counts from its sending (TRAPS 20). */
-static void old_proof_does_not_renew(void **state)
+static void old_proof_does_not_renew(void **)
 {
-	(void)state;
 	uint64_t end = w.host[0].core.lease_end_ns;
 	struct core_event e = {.type = CORE_EVENT_PROOF};
 	e.u.sent_ns = w.now - 5000 * VT_NS_PER_MS;
@@ -132,9 +124,8 @@ static void old_proof_does_not_renew(void **state)
 }
 
 /* Both hosts' files name a shorter lease than before: it binds from the pairing on. */
-static void shorter_lease_binds_at_once(void **state)
+static void shorter_lease_binds_at_once(void **)
 {
-	(void)state;
 	for (unsigned h = 0; h < 2; h++)
 		world_kill_worker(&w, h);
 	for (unsigned h = 0; h < 2; h++) {
@@ -155,9 +146,8 @@ static void shorter_lease_binds_at_once(void **state)
 	assert_false(w.host[0].core.certain);
 }
 
-static void restarted_daemon_is_uncertain(void **state)
+static void restarted_daemon_is_uncertain(void **)
 {
-	(void)state;
 	world_power_off(&w, 0);
 	world_kill_worker(&w, 1);
 	world_start_worker(&w, 1);
@@ -169,9 +159,8 @@ static void restarted_daemon_is_uncertain(void **state)
 }
 
 /* A fencing that "succeeded" while its victim is still a member proves nothing. */
-static void fenced_member_is_not_dead(void **state)
+static void fenced_member_is_not_dead(void **)
 {
-	(void)state;
 	world_cut_link(&w);
 	w.host[1].fence_record_of_peer = 999;
 	world_tell_fence(&w, 1);
@@ -182,9 +171,8 @@ static void fenced_member_is_not_dead(void **state)
 
 /* The group tells that the peer's node is gone; with a quorum device the loss of quorum is told
  * seconds later. A host that is isolated itself must not have the side shot that goes on. */
-static void isolated_host_has_nobody_shot(void **state)
+static void isolated_host_has_nobody_shot(void **)
 {
-	(void)state;
 	struct core_event gone = {.type = CORE_EVENT_GROUP}, quorum = {.type = CORE_EVENT_QUORUM};
 	gone.u.group.member = w.host[1].master_id;
 	gone.u.group.how = CORE_LEFT_NODEDOWN;
@@ -202,9 +190,8 @@ static void isolated_host_has_nobody_shot(void **state)
 
 /* The primary's vmtwind is restarted, which costs the token, and the link is gone as well: the
  * peer, asked, steps back. */
-static void no_token_and_no_link_but_a_peer(void **state)
+static void no_token_and_no_link_but_a_peer(void **)
 {
-	(void)state;
 	world_kill_master(&w, 0);
 	world_cut_link(&w);
 	settle(1000);
@@ -219,9 +206,8 @@ static void no_token_and_no_link_but_a_peer(void **state)
 
 /* Falsely fenced without quorum, and the ring mended before the lease is over: the other may have
  * gone alone. That its worker ends before it is heard of is no evidence then. */
-static void end_after_a_split_proves_nothing(void **state)
+static void end_after_a_split_proves_nothing(void **)
 {
-	(void)state;
 	struct core_event gone = {.type = CORE_EVENT_GROUP}, back = {.type = CORE_EVENT_GROUP},
 			  down = {.type = CORE_EVENT_UNIT_DOWN};
 	gone.u.group.member = back.u.group.member = w.host[1].master_id;
@@ -242,9 +228,8 @@ static void end_after_a_split_proves_nothing(void **state)
 
 /* A proof that was under way when quorum went proves nothing: silence, and late words, are not
  * quorum (TRAPS 15). */
-static void proof_without_quorum_is_none(void **state)
+static void proof_without_quorum_is_none(void **)
 {
-	(void)state;
 	struct core_event proof = {.type = CORE_EVENT_PROOF}, lost = {.type = CORE_EVENT_QUORUM};
 	uint64_t end = w.host[0].core.lease_end_ns;
 	w.now += 1000 * VT_NS_PER_MS;
@@ -260,9 +245,8 @@ static void proof_without_quorum_is_none(void **state)
 
 /* Only large packets are lost: the link comes back each time, and no held write ever gets
  * through. */
-static void link_that_carries_no_writes(void **state)
+static void link_that_carries_no_writes(void **)
 {
-	(void)state;
 	w.loses_large = true;
 	world_guest_write(&w, 0);
 	settle(SIM_LINK_TIMEOUT_MS + 1000); /* broken once, and back */
@@ -281,9 +265,8 @@ static void link_that_carries_no_writes(void **state)
 }
 
 /* What was held has arrived: the next loss begins a count of its own. */
-static void link_that_comes_back_is_waited_for(void **state)
+static void link_that_comes_back_is_waited_for(void **)
 {
-	(void)state;
 	for (unsigned i = 0; i < 5; i++) {
 		world_cut_link(&w);
 		settle(1000);
@@ -316,9 +299,8 @@ static void flush_goes_on(unsigned ms)
 }
 
 /* A slow disk is no loss of quorum: proofs do not wait for it. */
-static void flush_longer_than_the_lease(void **state)
+static void flush_longer_than_the_lease(void **)
 {
-	(void)state;
 	flush_begins();
 	flush_goes_on(SIM_LEASE_LONG_MS * 12 / 10);
 	assert_true(w.host[0].waiting);
@@ -330,9 +312,8 @@ static void flush_longer_than_the_lease(void **state)
 }
 
 /* In a gap the other host may have gone alone: proofs after it do not bring the lease back (S6). */
-static void flush_with_a_gap_in_the_proofs(void **state)
+static void flush_with_a_gap_in_the_proofs(void **)
 {
-	(void)state;
 	flush_begins();
 	flush_goes_on(2000);
 	w.host[0].quorate = false; /* nobody says so: only the proofs stay away */
@@ -345,11 +326,10 @@ static void flush_with_a_gap_in_the_proofs(void **state)
 }
 
 /* The loss of quorum waits for the disk: what comes after it, late, must not be counted before. */
-static void proof_behind_a_loss_of_quorum(void **state)
+static void proof_behind_a_loss_of_quorum(void **)
 {
 	struct core_event lost = {.type = CORE_EVENT_QUORUM}, proof = {.type = CORE_EVENT_PROOF};
 	uint64_t end = w.host[0].core.lease_end_ns;
-	(void)state;
 	flush_begins();
 	world_event(&w, 0, &lost);
 	w.now += 1000 * VT_NS_PER_MS;

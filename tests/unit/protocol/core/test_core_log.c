@@ -10,9 +10,8 @@ static void restart(unsigned h)
 }
 
 /* host1 is primary, in sync with host2, and both keep logs. Each region has eight cells. */
-static int pair_with_logs(void **state)
+static int pair_with_logs(void **)
 {
-	(void)state;
 	world_init(&w, 42, NULL);
 	w.keeps_maps = w.keeps_logs = w.logs_far = true;
 	for (unsigned h = 0; h < 2; h++)
@@ -66,9 +65,8 @@ static unsigned compared(void)
 	return n;
 }
 
-static void crash_compares_what_was_written_lately(void **state)
+static void crash_compares_what_was_written_lately(void **)
 {
-	(void)state;
 	write_regions(3);
 	checkpoint();
 	write_regions(2);
@@ -76,9 +74,8 @@ static void crash_compares_what_was_written_lately(void **state)
 	assert_int_equal(compared(), 2 * 8);
 }
 
-static void power_cut_compares_the_same(void **state)
+static void power_cut_compares_the_same(void **)
 {
-	(void)state;
 	write_regions(3);
 	checkpoint();
 	write_regions(1);
@@ -93,9 +90,8 @@ static bool half_way(void)
 }
 
 /* The link breaks when host2 has its new log, and host1 does not know. */
-static void half_a_checkpoint_compares_everything(void **state)
+static void half_a_checkpoint_compares_everything(void **)
 {
-	(void)state;
 	write_regions(1);
 	for (unsigned i = 0; i < 64 && !half_way(); i++) {
 		world_guest_flush(&w, 0);
@@ -120,9 +116,8 @@ static void put_back(unsigned h)
 }
 
 /* Only the log of the other host names what the copy lacks. */
-static void older_copy_needs_both_logs(void **state)
+static void older_copy_needs_both_logs(void **)
 {
-	(void)state;
 	write_regions(1);
 	sim_disk_copy(&w, 1);
 	write_regions(2);
@@ -130,9 +125,8 @@ static void older_copy_needs_both_logs(void **state)
 	assert_int_equal(compared(), 3 * 8);
 }
 
-static void older_copy_from_before_a_checkpoint(void **state)
+static void older_copy_from_before_a_checkpoint(void **)
 {
-	(void)state;
 	write_regions(1);
 	sim_disk_copy(&w, 1);
 	write_regions(1);
@@ -142,9 +136,8 @@ static void older_copy_from_before_a_checkpoint(void **state)
 }
 
 /* A clean stop writes the map that was made from the log, and says so. */
-static void older_copy_is_stopped_before_it_is_compared(void **state)
+static void older_copy_is_stopped_before_it_is_compared(void **)
 {
-	(void)state;
 	sim_disk_copy(&w, 1);
 	write_regions(2);
 	world_cut_link(&w);
@@ -158,9 +151,8 @@ static void older_copy_is_stopped_before_it_is_compared(void **state)
 }
 
 /* One host's release does not know logs: the one from before must not count. */
-static void pair_without_logs_compares_everything(void **state)
+static void pair_without_logs_compares_everything(void **)
 {
-	(void)state;
 	w.keeps_logs = false;
 	restart(1);
 	w.keeps_logs = true;

@@ -15,9 +15,8 @@ static void restart(unsigned h, bool keeps_maps)
 }
 
 /* Both keep maps and, as targets, what they overwrite; host1 as primary in sync with host2. */
-static int pair_with_maps(void **state)
+static int pair_with_maps(void **)
 {
-	(void)state;
 	world_init(&w, 42, NULL);
 	w.keeps_undo = true;
 	for (unsigned h = 0; h < 2; h++)
@@ -82,9 +81,8 @@ static void check_in_sync(void)
 	assert_memory_equal(&w.host[0].cache, &w.host[1].cache, sizeof w.host[0].cache);
 }
 
-static void resync_goes_by_maps(void **state)
+static void resync_goes_by_maps(void **)
 {
-	(void)state;
 	uint64_t base = w.host[1].disk.map_base;
 	stop(1);
 	assert_int_equal(w.host[0].disk.standing, CORE_SOLO);
@@ -97,9 +95,8 @@ static void resync_goes_by_maps(void **state)
 }
 
 /* The source was not alone before. */
-static void resync_within_a_pair_goes_by_maps(void **state)
+static void resync_within_a_pair_goes_by_maps(void **)
 {
-	(void)state;
 	uint64_t base = w.host[1].disk.map_base;
 	world_cut_link(&w);
 	world_guest_write(&w, 0);
@@ -121,9 +118,8 @@ static void check_whole(void)
 }
 
 /* One of them was told to keep none. */
-static void resync_without_a_map(void **state)
+static void resync_without_a_map(void **)
 {
-	(void)state;
 	stop(1);
 	restart(0, false);
 	start(1, true);
@@ -132,17 +128,15 @@ static void resync_without_a_map(void **state)
 }
 
 /* In a pair the map is in memory only. */
-static void crash_in_a_pair_loses_the_map(void **state)
+static void crash_in_a_pair_loses_the_map(void **)
 {
-	(void)state;
 	restart(1, true);
 	check_whole();
 }
 
 /* Before the first stage, a target's map is on its disk only if it has stopped in order. */
-static void crashed_target_has_no_map(void **state)
+static void crashed_target_has_no_map(void **)
 {
-	(void)state;
 	stop(1);
 	start(1, true);
 	until_target(1);
@@ -155,18 +149,16 @@ static void crashed_target_has_no_map(void **state)
 }
 
 /* A write that was acknowledged in memory is in nobody's map. */
-static void lacking_copy_has_no_map(void **state)
+static void lacking_copy_has_no_map(void **)
 {
-	(void)state;
 	world_event_type(&w, 1, CORE_EVENT_LACKS);
 	assert_true(w.host[1].disk.map_base == 0);
 	check_whole();
 }
 
 /* The same, but a resync by maps has begun before it is known. */
-static void lacking_target_begins_anew(void **state)
+static void lacking_target_begins_anew(void **)
 {
-	(void)state;
 	stop(1);
 	start(1, true);
 	until_target(1);
@@ -177,9 +169,8 @@ static void lacking_target_begins_anew(void **state)
 }
 
 /* Or it was agreed on, and only the link is missing. */
-static void lacking_copy_agrees_anew(void **state)
+static void lacking_copy_agrees_anew(void **)
 {
-	(void)state;
 	stop(1);
 	world_cut_link(&w);
 	start(1, true);
@@ -205,23 +196,20 @@ static void given_up_before_writes(bool keeps_maps, bool map_lost)
 	assert_true(w.host[0].disk.map_base == 0);
 }
 
-static void maps_given_up_before_writes(void **state)
+static void maps_given_up_before_writes(void **)
 {
-	(void)state;
 	given_up_before_writes(false, false);
 }
 
 /* Its file can't be read now. It must not count if it can be read later. */
-static void lost_map_given_up_before_writes(void **state)
+static void lost_map_given_up_before_writes(void **)
 {
-	(void)state;
 	given_up_before_writes(true, true);
 }
 
 /* The same before an undo, which writes as well. */
-static void maps_given_up_before_an_undo(void **state)
+static void maps_given_up_before_an_undo(void **)
 {
-	(void)state;
 	stop(1);
 	start(1, true);
 	until_target(1);
@@ -250,9 +238,8 @@ static void put_back(unsigned h)
 }
 
 /* It lacks what was written in the pair after that, which no map names. */
-static void copy_from_the_pair(void **state)
+static void copy_from_the_pair(void **)
 {
-	(void)state;
 	sim_disk_copy(&w, 1);
 	world_guest_write(&w, 0);
 	world_settle(&w);
@@ -268,9 +255,8 @@ static void copy_from_the_pair(void **state)
 }
 
 /* It lacks what a resync has brought since, and the source does not name that any more. */
-static void copy_from_before_a_resync(void **state)
+static void copy_from_before_a_resync(void **)
 {
-	(void)state;
 	stop(1);
 	sim_disk_copy(&w, 1);
 	world_guest_write(&w, 0);
@@ -322,9 +308,8 @@ static void check_goes_on(bool goes_on)
 	check_in_sync();
 }
 
-static void goes_on_after_a_lost_link(void **state)
+static void goes_on_after_a_lost_link(void **)
 {
-	(void)state;
 	half_done();
 	world_cut_link(&w);
 	settle(500);
@@ -345,9 +330,8 @@ static void goes_on_after_a_crash_of_either_host(void **state)
 }
 
 /* The source had the time to record that it has sent no more. */
-static void goes_on_after_one_crash_after_the_other(void **state)
+static void goes_on_after_one_crash_after_the_other(void **)
 {
-	(void)state;
 	half_done();
 	world_kill_worker(&w, 1);
 	settle(500);
@@ -357,9 +341,8 @@ static void goes_on_after_one_crash_after_the_other(void **state)
 }
 
 /* The source's disk may as well be an older copy, and the target has forgotten what it got. */
-static void begins_anew_after_a_crash_of_both(void **state)
+static void begins_anew_after_a_crash_of_both(void **)
 {
-	(void)state;
 	half_done();
 	world_kill_worker(&w, 0);
 	restart(1, true);
@@ -368,18 +351,16 @@ static void begins_anew_after_a_crash_of_both(void **state)
 }
 
 /* The target has what the source wrote and sent after that, and only the target names it. */
-static void copy_from_within_a_resync(void **state)
+static void copy_from_within_a_resync(void **)
 {
-	(void)state;
 	half_done();
 	put_back(0);
 	check_goes_on(true);
 }
 
 /* Nobody names it any more. */
-static void copy_from_an_earlier_stage(void **state)
+static void copy_from_an_earlier_stage(void **)
 {
-	(void)state;
 	half_done();
 	stage();
 	stage();
@@ -388,9 +369,8 @@ static void copy_from_an_earlier_stage(void **state)
 }
 
 /* Both have a map, but not since the same moment. What the source adds to its own is in memory. */
-static void everything_stays_everything(void **state)
+static void everything_stays_everything(void **)
 {
-	(void)state;
 	stop(1);
 	w.host[1].disk.map_base = w.host[1].map_file.of[0] = 77;
 	start(1, true);

@@ -25,9 +25,8 @@ static int semi_pair(void **state)
 }
 
 /* A release that knows only sync says the same as a file with mode sync. */
-static void one_file_is_not_enough(void **state)
+static void one_file_is_not_enough(void **)
 {
-	(void)state;
 	edit(0, VT_SEMI);
 	assert_int_equal(w.host[0].core.pair_mode, VT_SYNC);
 	assert_false(w.host[1].semi);
@@ -39,9 +38,8 @@ static void one_file_is_not_enough(void **state)
 
 /* Whichever host says so, and at once. What was in memory is written before the disk says that the
  * page cache has it. */
-static void stricter_file_counts(void **state)
+static void stricter_file_counts(void **)
 {
-	(void)state;
 	for (unsigned h = 0; h < 2; h++) {
 		assert_true(names_the_worker(1));
 		world_guest_write(&w, 0);
@@ -56,9 +54,8 @@ static void stricter_file_counts(void **state)
 }
 
 /* The file was edited while the hosts were apart: the next pairing takes it up. */
-static void survives_restarts(void **state)
+static void survives_restarts(void **)
 {
-	(void)state;
 	for (unsigned h = 0; h < 2; h++) {
 		world_power_off(&w, h);
 		world_fence(&w, 1 - h);
@@ -73,10 +70,9 @@ static void survives_restarts(void **state)
 	assert_int_equal(w.host[1].core.pair_mode, VT_SEMI);
 }
 
-static void answer_was_lost(void **state)
+static void answer_was_lost(void **)
 {
 	uint64_t pairing = w.host[0].core.pairing;
-	(void)state;
 	edit(0, VT_SEMI);
 	w.host[1].mode = VT_SEMI;
 	w.host[1].core.config.mode = VT_SEMI; /* it says so, and the link breaks */
@@ -97,10 +93,9 @@ static void edit_unheard(unsigned h, enum vt_mode mode)
 }
 
 /* Question and news cross each other. */
-static void both_files_at_once(void **state)
+static void both_files_at_once(void **)
 {
 	uint64_t pairing = w.host[0].core.pairing;
-	(void)state;
 	edit_unheard(0, VT_SEMI);
 	edit_unheard(1, VT_SEMI);
 	settle(1000);
@@ -115,10 +110,9 @@ static void both_files_at_once(void **state)
 }
 
 /* The VM moves before the question is answered. */
-static void question_before_a_move(void **state)
+static void question_before_a_move(void **)
 {
 	uint64_t pairing = w.host[0].core.pairing;
-	(void)state;
 	edit_unheard(0, VT_SEMI);
 	assert_true(w.host[0].core.mode_open);
 	world_event_type(&w, 0, CORE_EVENT_DEMOTE);
@@ -130,9 +124,8 @@ static void question_before_a_move(void **state)
 }
 
 /* It leaves in order although the guest goes on writing: nothing more is taken into memory. */
-static void stops_under_load(void **state)
+static void stops_under_load(void **)
 {
-	(void)state;
 	world_event_type(&w, 1, CORE_EVENT_STOP);
 	const struct core_out *out = &w.host[1].acts;
 	unsigned mode = out->count, flush = out->count;
@@ -147,9 +140,8 @@ static void stops_under_load(void **state)
 }
 
 /* The writer dies with writes that only the other's memory has. */
-static void memory_takes_over(void **state)
+static void memory_takes_over(void **)
 {
-	(void)state;
 	world_guest_write(&w, 0);
 	while (world_deliver_link(&w, 1))
 		;
@@ -165,9 +157,8 @@ static void memory_takes_over(void **state)
 }
 
 /* It can't be written there. That copy is not even old, and the writer goes on alone. */
-static void memory_that_fails(void **state)
+static void memory_that_fails(void **)
 {
-	(void)state;
 	world_guest_write(&w, 0);
 	while (world_deliver_link(&w, 1))
 		;
@@ -183,9 +174,8 @@ static void memory_that_fails(void **state)
 }
 
 /* The receiver's worker was killed: what its page cache has is not all. The writer's is. */
-static void killed_receiver_is_no_source(void **state)
+static void killed_receiver_is_no_source(void **)
 {
-	(void)state;
 	world_guest_write(&w, 0);
 	while (world_deliver_link(&w, 1))
 		;
@@ -200,9 +190,8 @@ static void killed_receiver_is_no_source(void **state)
 }
 
 /* The VM moves: it must find what it wrote. */
-static void hand_over_writes_first(void **state)
+static void hand_over_writes_first(void **)
 {
-	(void)state;
 	world_guest_write(&w, 0);
 	while (world_deliver_link(&w, 1))
 		;

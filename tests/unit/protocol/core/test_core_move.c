@@ -43,9 +43,8 @@ static void end(void)
 	settle(200);
 }
 
-static void the_scores_change_when_it_is_over(void **state)
+static void the_scores_change_when_it_is_over(void **)
 {
-	(void)state;
 	int before[] = {look(0).score, look(1).score};
 	hand_over();
 	assert_int_equal(look(0).score, before[0]);
@@ -60,9 +59,8 @@ static void the_scores_change_when_it_is_over(void **state)
 	assert_int_equal(look(1).score, before[0]);
 }
 
-static void the_way_back_is_open_until_the_guest_writes(void **state)
+static void the_way_back_is_open_until_the_guest_writes(void **)
 {
-	(void)state;
 	hand_over();
 	closes(1, SIM_VM_GONE);
 	opens(0);
@@ -79,9 +77,8 @@ static void the_way_back_is_open_until_the_guest_writes(void **state)
 	assert_int_equal(look(1).show, VT_MIRROR_PRIM);
 }
 
-static void an_open_fails_at_its_deadline_and_is_forgotten(void **state)
+static void an_open_fails_at_its_deadline_and_is_forgotten(void **)
 {
-	(void)state;
 	begin();
 	opens(1); /* another program keeps a file open on host1 */
 	settle(CORE_HAND_OVER_MS - 1000);
@@ -93,9 +90,8 @@ static void an_open_fails_at_its_deadline_and_is_forgotten(void **state)
 	assert_int_equal(look(0).show, VT_MIRROR_PRIM);
 }
 
-static void it_ends_when_its_agent_is_silent(void **state)
+static void it_ends_when_its_agent_is_silent(void **)
 {
-	(void)state;
 	begin();
 	settle(CORE_MOVE_MS - 1000);
 	world_event(&w, 0, &(struct core_event){.type = CORE_EVENT_MOVE, .u.move = move_of(0)->id});
@@ -106,9 +102,8 @@ static void it_ends_when_its_agent_is_silent(void **state)
 	assert_int_equal(move_of(1)->stage, CORE_MOVE_NONE);
 }
 
-static void a_promotion_takes_back_only_a_role_that_a_move_has_left_unused(void **state)
+static void a_promotion_takes_back_only_a_role_that_a_move_has_left_unused(void **)
 {
-	(void)state;
 	closes(0, SIM_VM_GONE);
 	assert_int_not_equal(promote(1, 500), 0);
 	assert_int_equal(look(0).show, VT_MIRROR_PRIM);
@@ -132,9 +127,8 @@ static void hears(unsigned h, enum core_msg_type type, uint64_t id)
 	world_event(&w, h, &e);
 }
 
-static void only_this_moves_answer_counts(void **state)
+static void only_this_moves_answer_counts(void **)
 {
-	(void)state;
 	opens(1);
 	assert_int_equal(w.host[1].vm, SIM_VM_GONE);
 	begin();
@@ -145,9 +139,8 @@ static void only_this_moves_answer_counts(void **state)
 	assert_int_equal(w.host[1].core.role, CORE_PROMOTING);
 }
 
-static void nothing_is_given_while_the_peer_lacks_a_write(void **state)
+static void nothing_is_given_while_the_peer_lacks_a_write(void **)
 {
-	(void)state;
 	begin();
 	closes(0, SIM_VM_PAUSED);
 	w.host[0].early_count = 1;
@@ -158,17 +151,15 @@ static void nothing_is_given_while_the_peer_lacks_a_write(void **state)
 	assert_int_not_equal(w.host[0].core.role, CORE_PRIMARY);
 }
 
-static void a_promotion_ends_it(void **state)
+static void a_promotion_ends_it(void **)
 {
-	(void)state;
 	begin();
 	promote(1, 500);
 	assert_int_equal(move_of(0)->stage, CORE_MOVE_NONE);
 }
 
-static void if_both_wait_the_source_does_not_give_way(void **state)
+static void if_both_wait_the_source_does_not_give_way(void **)
 {
-	(void)state;
 	hand_over();
 	opens(0);
 	hears(0, CORE_MSG_WANT, move_of(0)->id);

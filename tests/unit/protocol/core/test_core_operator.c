@@ -4,7 +4,7 @@
 
 static int force(unsigned h)
 {
-	struct core_out out = {0};
+	struct core_out out = {};
 	world_event_type(&w, h, CORE_EVENT_FORCE);
 	for (unsigned i = 0; i < w.host[h].acts.count; i++) {
 		out.action[0] = w.host[h].acts.action[i];
@@ -16,9 +16,8 @@ static int force(unsigned h)
 }
 
 /* Both went on alone: neither is resynchronised from the other (S9). */
-static void fork_is_kept(void **state)
+static void fork_is_kept(void **)
 {
-	(void)state;
 	struct core_durable fork = w.host[1].disk;
 	world_power_off(&w, 1);
 	world_fence(&w, 0);
@@ -62,9 +61,8 @@ static void the_other_branch_is_chosen(void **state)
 }
 
 /* The other host is lost for good: the operator's word starts a new era, marked so (S8). */
-static void force_of_an_uncertain_copy(void **state)
+static void force_of_an_uncertain_copy(void **)
 {
-	(void)state;
 	assert_int_equal(force(1), -EBUSY); /* connected */
 	world_power_off(&w, 0);
 	world_kill_worker(&w, 1);
@@ -85,9 +83,8 @@ static void force_of_an_uncertain_copy(void **state)
 
 /* Force while the other holds newer data makes a fork: it is seen on both, and outlives restarts
  * (S9). */
-static void force_makes_a_fork_that_is_not_forgotten(void **state)
+static void force_makes_a_fork_that_is_not_forgotten(void **)
 {
-	(void)state;
 	world_power_off(&w, 1);
 	world_fence(&w, 0);
 	settle(300);
@@ -115,9 +112,8 @@ static void force_makes_a_fork_that_is_not_forgotten(void **state)
 
 /* The group has nothing to say of the peer, but the link carries its writes: force has no business
  * here. */
-static void force_is_refused_while_linked(void **state)
+static void force_is_refused_while_linked(void **)
 {
-	(void)state;
 	world_kill_master(&w, 0);
 	world_settle(&w);
 	assert_int_equal(w.host[1].core.phase, CORE_INSYNC);
@@ -125,9 +121,8 @@ static void force_is_refused_while_linked(void **state)
 	assert_int_equal(w.host[1].disk.standing, CORE_PAIRED);
 }
 
-static void force_has_rules(void **state)
+static void force_has_rules(void **)
 {
-	(void)state;
 	struct core_durable kept = w.host[1].disk;
 	world_power_off(&w, 0);
 	world_kill_worker(&w, 1);
@@ -151,9 +146,8 @@ static void force_has_rules(void **state)
 
 /* A disk put back to an older state: its host's own eras are in the peer's log and not in its
  * own. */
-static void rolled_back_disk_is_no_source(void **state)
+static void rolled_back_disk_is_no_source(void **)
 {
-	(void)state;
 	struct core_durable old = w.host[0].disk;
 	world_event_type(&w, 0, CORE_EVENT_DEMOTE);
 	settle(200);
@@ -177,9 +171,8 @@ static void rolled_back_disk_is_no_source(void **state)
 
 /* The same, but it stood solo then; promoted the moment that it starts. The peer's word comes
  * first. */
-static void rolled_back_solo_disk_is_not_promoted_at_once(void **state)
+static void rolled_back_solo_disk_is_not_promoted_at_once(void **)
 {
-	(void)state;
 	world_event_type(&w, 1, CORE_EVENT_STOP);
 	settle(300);
 	struct core_durable old = w.host[0].disk;
@@ -206,9 +199,8 @@ static void rolled_back_solo_disk_is_not_promoted_at_once(void **state)
 }
 
 /* It may have been started since: the operator decides. */
-static void rolled_back_solo_disk_is_a_fork(void **state)
+static void rolled_back_solo_disk_is_a_fork(void **)
 {
-	(void)state;
 	world_event_type(&w, 1, CORE_EVENT_STOP);
 	settle(300);
 	struct core_durable old = w.host[0].disk;

@@ -2,9 +2,8 @@
 /* Stories of the decision core. Pairing, resync, hand-over, resume. */
 #include "tests/unit/protocol/core/story.h"
 
-static void link_lost_and_back_is_only_a_stall(void **state)
+static void link_lost_and_back_is_only_a_stall(void **)
 {
-	(void)state;
 	unsigned syncs = w.insyncs;
 	world_cut_link(&w);
 	settle(500);
@@ -15,9 +14,8 @@ static void link_lost_and_back_is_only_a_stall(void **state)
 	assert_int_equal(w.insyncs, syncs); /* no resync */
 }
 
-static void hand_over_needs_no_resync(void **state)
+static void hand_over_needs_no_resync(void **)
 {
-	(void)state;
 	unsigned syncs = w.insyncs;
 	assert_int_equal(promote(1, 300), -EAGAIN); /* the other is primary */
 	world_event_type(&w, 0, CORE_EVENT_DEMOTE);
@@ -33,9 +31,8 @@ static void hand_over_needs_no_resync(void **state)
 
 /* Nobody hears of an era before it is recorded: otherwise the host that began it would look rolled
  * back. */
-static void promotion_is_recorded_before_it_is_asked(void **state)
+static void promotion_is_recorded_before_it_is_asked(void **)
 {
-	(void)state;
 	world_event_type(&w, 0, CORE_EVENT_DEMOTE);
 	settle(200);
 	world_event_type(&w, 1, CORE_EVENT_PROMOTE);
@@ -46,9 +43,8 @@ static void promotion_is_recorded_before_it_is_asked(void **state)
 
 /* The hand-over's answer is lost with the link: both think that the other sends. Whoever writes
  * next must not count on a stream of which the other remembers another beginning. */
-static void hand_over_whose_answer_is_lost(void **state)
+static void hand_over_whose_answer_is_lost(void **)
 {
-	(void)state;
 	world_guest_write(&w, 0);
 	settle(100);
 	world_event_type(&w, 0, CORE_EVENT_DEMOTE);
@@ -71,9 +67,8 @@ static void hand_over_whose_answer_is_lost(void **state)
 	assert_null(w.violation);
 }
 
-static void many_hand_overs(void **state)
+static void many_hand_overs(void **)
 {
-	(void)state;
 	for (unsigned i = 1; i < 150; i++) {
 		world_event_type(&w, 1 - i % 2, CORE_EVENT_DEMOTE);
 		settle(100);
@@ -89,9 +84,8 @@ static void many_hand_overs(void **state)
 }
 
 /* One end found the stream broken, the other only lost the link: they meet again by themselves. */
-static void broken_stream_of_two_secondaries(void **state)
+static void broken_stream_of_two_secondaries(void **)
 {
-	(void)state;
 	world_event_type(&w, 0, CORE_EVENT_DEMOTE);
 	settle(200);
 	world_event_type(&w, 1, CORE_EVENT_STREAM_BROKEN);
@@ -102,9 +96,8 @@ static void broken_stream_of_two_secondaries(void **state)
 
 /* While the target doesn't know that its copy is whole, a power cut of the source would take what
  * was acknowledged and not flushed: both must know first. */
-static void end_of_resync_holds_writes(void **state)
+static void end_of_resync_holds_writes(void **)
 {
-	(void)state;
 	world_power_off(&w, 1);
 	world_fence(&w, 0);
 	world_power_on(&w, 1);
@@ -125,9 +118,8 @@ static void end_of_resync_holds_writes(void **state)
 
 /* A resync does not end while writes in flight are drained: in the pair era nothing is acknowledged
  * alone. */
-static void resync_waits_for_a_demotion(void **state)
+static void resync_waits_for_a_demotion(void **)
 {
-	(void)state;
 	world_power_off(&w, 1);
 	world_fence(&w, 0);
 	world_power_on(&w, 1);
@@ -149,9 +141,8 @@ static void resync_waits_for_a_demotion(void **state)
 }
 
 /* In sync without a token, both pair anew while one of them waits to be granted a promotion. */
-static void promotion_gives_way_to_a_pairing(void **state)
+static void promotion_gives_way_to_a_pairing(void **)
 {
-	(void)state;
 	world_event_type(&w, 0, CORE_EVENT_DEMOTE);
 	settle(200);
 	world_kill_master(&w, 1);
@@ -172,9 +163,8 @@ static void promotion_gives_way_to_a_pairing(void **state)
 
 /* The primary's power cut took what the secondary holds; its clean stop and reboot must not take
  * that too (S1, TRAPS 13). */
-static void clean_stop_keeps_the_survivors_copy(void **state)
+static void clean_stop_keeps_the_survivors_copy(void **)
 {
-	(void)state;
 	world_power_off(&w, 0);
 	lose_all(0);
 	settle(300);
@@ -193,9 +183,8 @@ static void clean_stop_keeps_the_survivors_copy(void **state)
 
 /* A primary that was passed over: its VM is ended, and it isn't linked, again and again, before it
  * is demoted. */
-static void passed_over_primary_is_linked_when_demoted(void **state)
+static void passed_over_primary_is_linked_when_demoted(void **)
 {
-	(void)state;
 	struct core_event quorum = {.type = CORE_EVENT_QUORUM};
 	world_cut_link(&w);
 	world_cut_ring(&w);
@@ -219,9 +208,8 @@ static void passed_over_primary_is_linked_when_demoted(void **state)
 	assert_int_equal(look(0).colour, VT_GREEN);
 }
 
-static void another_unit_is_refused(void **state)
+static void another_unit_is_refused(void **)
 {
-	(void)state;
 	world_power_off(&w, 1);
 	world_fence(&w, 0);
 	w.host[1].disk.unit_id[0] ^= 0xff;
@@ -251,9 +239,8 @@ static void lease_runs_out(void)
 
 /* The link is quick, the group silent: the end of a resync makes no token for a target whose lease
  * is over (TRAPS 4, 5). */
-static void target_without_lease_stays_uncertain(void **state)
+static void target_without_lease_stays_uncertain(void **)
 {
-	(void)state;
 	until_target();
 	world_resync_done(&w, 0);
 	lease_runs_out();
@@ -266,9 +253,8 @@ static void target_without_lease_stays_uncertain(void **state)
 }
 
 /* Nor does the source end one without: it goes on alone until its quorum is proven again. */
-static void source_without_lease_ends_no_resync(void **state)
+static void source_without_lease_ends_no_resync(void **)
 {
-	(void)state;
 	until_target();
 	lease_runs_out();
 	world_resync_done(&w, 0);
@@ -283,9 +269,8 @@ static void source_without_lease_ends_no_resync(void **state)
 /* One host hears the other's first hello before it may say its own: the last word crosses the one
  * that begins the resume, and must still offer it. Otherwise each waits for the link in another
  * pairing. */
-static void resume_is_offered_until_heard(void **state)
+static void resume_is_offered_until_heard(void **)
 {
-	(void)state;
 	uint64_t pairing = w.host[0].core.pairing;
 	unsigned syncs = w.insyncs;
 	world_cut_ring(&w);
@@ -310,9 +295,8 @@ static void resume_is_offered_until_heard(void **state)
 
 /* A fencing may have begun since the last reading of its history, and end after the pairing:
  * pairing waits for a newer one (TRAPS 6). */
-static void pairing_waits_for_news_of_fencing(void **state)
+static void pairing_waits_for_news_of_fencing(void **)
 {
-	(void)state;
 	struct core_event joined = {.type = CORE_EVENT_GROUP}, fence = {.type = CORE_EVENT_FENCE};
 	joined.u.group.member = w.host[1].master_id;
 	joined.u.group.how = CORE_JOINED;
@@ -336,9 +320,8 @@ static void pairing_waits_for_news_of_fencing(void **state)
 
 /* What was answered with an error is not sent again: the link comes back to a new resync (TRAPS
  * 11). */
-static void given_up_writes_are_not_resumed(void **state)
+static void given_up_writes_are_not_resumed(void **)
 {
-	(void)state;
 	unsigned syncs = w.insyncs;
 	world_guest_write(&w, 0);
 	world_cut_link(&w);
@@ -356,9 +339,8 @@ static void given_up_writes_are_not_resumed(void **state)
 
 /* The same when a demotion gives up a write while the resync's end is under way: that end is no
  * reason to forget it. */
-static void given_up_at_the_end_of_a_resync(void **state)
+static void given_up_at_the_end_of_a_resync(void **)
 {
-	(void)state;
 	until_target();
 	world_guest_write(&w, 0);
 	assert_int_equal(w.host[0].req_count, 1);
@@ -377,9 +359,8 @@ static void given_up_at_the_end_of_a_resync(void **state)
 
 /* failover = manual: only who wrote last gives a promotion score; the operator may promote the
  * other one all the same. */
-static void manual_failover_gives_no_score(void **state)
+static void manual_failover_gives_no_score(void **)
 {
-	(void)state;
 	w.host[0].core.config.manual_failover = w.host[1].core.config.manual_failover = true;
 	assert_int_equal(look(1).show, VT_MIRROR_SECOND);
 	assert_int_equal(look(1).colour, VT_GREEN);

@@ -39,18 +39,16 @@ static void is_ended(void)
 	assert_int_equal(w.host[0].core.policy, CORE_POLICY_FAILED);
 }
 
-static void goes_on_when_the_hosts_meet(void **state)
+static void goes_on_when_the_hosts_meet(void **)
 {
-	(void)state;
 	assert_true(look(0).score > look(1).score);
 	network_returns();
 	goes_on_with_its_held_write();
 	assert_int_equal(look(1).colour, VT_GREEN);
 }
 
-static void is_ended_after_a_takeover(void **state)
+static void is_ended_after_a_takeover(void **)
 {
-	(void)state;
 	w.host[1].fence_record_of_peer = 7; /* by waiting */
 	world_tell_fence(&w, 1);
 	assert_int_equal(promote(1, 500), 0);
@@ -60,9 +58,8 @@ static void is_ended_after_a_takeover(void **state)
 }
 
 /* The other host may have written before it was fenced. */
-static void only_a_person_replaces_the_peer(void **state)
+static void only_a_person_replaces_the_peer(void **)
 {
-	(void)state;
 	world_power_off(&w, 1);
 	w.host[0].quorate = true;
 	world_event(&w, 0,
@@ -75,17 +72,15 @@ static void only_a_person_replaces_the_peer(void **state)
 	goes_on_with_its_held_write();
 }
 
-static void is_ended_if_the_pause_fails(void **state)
+static void is_ended_if_the_pause_fails(void **)
 {
-	(void)state;
 	world_event_type(&w, 0, CORE_EVENT_PAUSE_FAILED);
 	network_returns();
 	is_ended();
 }
 
-static void is_ended_with_its_writes(void **state)
+static void is_ended_with_its_writes(void **)
 {
-	(void)state;
 	world_event_type(&w, 0, CORE_EVENT_FAIL_HELD);
 	is_ended();
 }

@@ -19,9 +19,8 @@ static bool goes_on(void)
 	return w.acked_count == acked + 1;
 }
 
-static void no_cluster_for_ten_leases(void **state)
+static void no_cluster_for_ten_leases(void **)
 {
-	(void)state;
 	unsigned syncs = w.insyncs;
 	stop_cluster();
 	for (unsigned i = 0; i < 10; i++) {
@@ -42,9 +41,8 @@ static void no_cluster_for_ten_leases(void **state)
 	assert_int_equal(w.host[0].core.role, CORE_PRIMARY);
 }
 
-static void one_host_without_cluster(void **state)
+static void one_host_without_cluster(void **)
 {
-	(void)state;
 	for (unsigned h = 0; h < 2; h++) {
 		world_kill_master(&w, h);
 		settle(3 * SIM_LEASE_LONG_MS);
@@ -69,9 +67,8 @@ static void one_host_without_cluster(void **state)
 
 /* vmtwind is back, the data was not compared again yet: if the other host died now, writes were
  * held. */
-static void not_green_before_it_compares(void **state)
+static void not_green_before_it_compares(void **)
 {
-	(void)state;
 	world_kill_master(&w, 0);
 	settle(100);
 	struct core_state back = w.host[0].core;
@@ -83,9 +80,8 @@ static void not_green_before_it_compares(void **state)
 	assert_int_equal(core_summarize(&back, w.now).reason, CORE_REASON_NEEDS_PEER);
 }
 
-static void short_break_of_the_link(void **state)
+static void short_break_of_the_link(void **)
 {
-	(void)state;
 	unsigned syncs = w.insyncs;
 	stop_cluster();
 	settle(3 * SIM_LEASE_LONG_MS);
@@ -104,9 +100,8 @@ static void short_break_of_the_link(void **state)
 
 /* Without the primary's corosync the secondary has no quorum either, or doesn't reach its witness:
  * the link stays. */
-static void neither_has_quorum(void **state)
+static void neither_has_quorum(void **)
 {
-	(void)state;
 	struct core_event lost = {.type = CORE_EVENT_QUORUM};
 	world_kill_master(&w, 0);
 	settle(100);
@@ -118,9 +113,8 @@ static void neither_has_quorum(void **state)
 }
 
 /* The primary ends its VM first, the other one goes on alone only then. */
-static void link_lost_for_good(void **state)
+static void link_lost_for_good(void **)
 {
-	(void)state;
 	world_kill_master(&w, 0);
 	settle(3 * SIM_LEASE_LONG_MS);
 	world_cut_link(&w);
@@ -138,9 +132,8 @@ static void link_lost_for_good(void **state)
 }
 
 /* Fencing by waiting waits for the end of leases: the peer's must not be made longer. */
-static void no_word_to_who_is_fenced(void **state)
+static void no_word_to_who_is_fenced(void **)
 {
-	(void)state;
 	struct core_event fence = {.type = CORE_EVENT_FENCE};
 	world_kill_master(&w, 0);
 	settle(3 * SIM_LEASE_LONG_MS);
@@ -162,9 +155,8 @@ static void say(unsigned h, enum core_msg_type type, uint64_t request)
 }
 
 /* As a proof counts from its sending (TRAPS 20). */
-static void counts_from_the_asking(void **state)
+static void counts_from_the_asking(void **)
 {
-	(void)state;
 	settle(SIM_LEASE_LONG_MS);
 	uint64_t asked = w.now - SIM_LEASE_LONG_MS / 2 * VT_NS_PER_MS,
 		 lease_end = w.host[0].core.lease_end_ns;
@@ -177,9 +169,8 @@ static void counts_from_the_asking(void **state)
 }
 
 /* Whoever holds it still counts on it in the next era. */
-static void outlasts_the_era(void **state)
+static void outlasts_the_era(void **)
 {
-	(void)state;
 	say(1, CORE_MSG_ASK, w.now);
 	settle(100);
 	world_event_type(&w, 0, CORE_EVENT_DEMOTE);
@@ -194,9 +185,8 @@ static void outlasts_the_era(void **state)
 }
 
 /* Whoever was handed the VM is bound no longer, and whoever gave it away counts on nothing. */
-static void ends_with_a_hand_over(void **state)
+static void ends_with_a_hand_over(void **)
 {
-	(void)state;
 	say(1, CORE_MSG_ASK, w.now);
 	settle(100);
 	assert_true(w.host[1].core.promised_until_ns > w.now);
@@ -209,9 +199,8 @@ static void ends_with_a_hand_over(void **state)
 
 /* A host whose vmtwind is away may run other VMs: it is not shot for a promise that ends by
  * itself. */
-static void nobody_is_fenced_for_a_promise(void **state)
+static void nobody_is_fenced_for_a_promise(void **)
 {
-	(void)state;
 	say(1, CORE_MSG_ASK, w.now);
 	world_kill_master(&w, 0);
 	world_cut_link(&w);
@@ -221,9 +210,8 @@ static void nobody_is_fenced_for_a_promise(void **state)
 }
 
 /* The end of the worker that was promised to ends the promise. */
-static void worker_ends_with_a_promise(void **state)
+static void worker_ends_with_a_promise(void **)
 {
-	(void)state;
 	say(0, CORE_MSG_ASK, w.now);
 	assert_int_equal(w.host[0].core.promised_until_ns, 0); /* it has the VM itself */
 	say(1, CORE_MSG_ASK, w.now);

@@ -3,9 +3,8 @@
 #include "tests/unit/protocol/core/story.h"
 
 /* After "A alone, A stops, B boots" B waits though it has quorum. */
-static void last_to_leave_starts_alone(void **state)
+static void last_to_leave_starts_alone(void **)
 {
-	(void)state;
 	world_event_type(&w, 1, CORE_EVENT_STOP);
 	settle(300);
 	assert_int_equal(w.host[1].disk.standing, CORE_OUTDATED);
@@ -19,9 +18,8 @@ static void last_to_leave_starts_alone(void **state)
 	assert_int_equal(promote(0, 300), 0);
 }
 
-static void held_writes_are_failed_on_request(void **state)
+static void held_writes_are_failed_on_request(void **)
 {
-	(void)state;
 	world_power_off(&w, 1);
 	settle(300);
 	world_guest_write(&w, 0);
@@ -35,9 +33,8 @@ static void held_writes_are_failed_on_request(void **state)
 	assert_int_equal(w.host[0].core.policy, CORE_POLICY_READONLY);
 }
 
-static void disk_fails_while_promoting(void **state)
+static void disk_fails_while_promoting(void **)
 {
-	(void)state;
 	world_event_type(&w, 0, CORE_EVENT_DEMOTE);
 	settle(200);
 	world_event_type(&w, 1, CORE_EVENT_PROMOTE);
@@ -49,9 +46,8 @@ static void disk_fails_while_promoting(void **state)
 }
 
 /* Each host asks for the hand-over and gives up before the other one has heard of it. */
-static void crossed_hand_overs(void **state)
+static void crossed_hand_overs(void **)
 {
-	(void)state;
 	world_event_type(&w, 0, CORE_EVENT_DEMOTE);
 	settle(200);
 	assert_int_equal(promote(1, 500), 0);
@@ -73,9 +69,8 @@ static void crossed_hand_overs(void **state)
 }
 
 /* The answer to the first request would be taken for that to the second. */
-static void one_hand_over_at_a_time(void **state)
+static void one_hand_over_at_a_time(void **)
 {
-	(void)state;
 	world_event_type(&w, 0, CORE_EVENT_DEMOTE);
 	settle(200);
 	world_event_type(&w, 1, CORE_EVENT_PROMOTE);
@@ -89,9 +84,8 @@ static void one_hand_over_at_a_time(void **state)
 
 /* Nobody is there to go on: then leaving does not make the only copy outdated
  * (docs/internals/PROTOCOL.md). */
-static void leaving_nobody(void **state)
+static void leaving_nobody(void **)
 {
-	(void)state;
 	world_event_type(&w, 0, CORE_EVENT_DEMOTE);
 	settle(200);
 	world_kill_master(&w, 1); /* not heard of yet by the first host */
@@ -102,9 +96,8 @@ static void leaving_nobody(void **state)
 }
 
 /* The lease ended while no master was there to take the VM down: the next one is told. */
-static void vm_down_outlives_the_master(void **state)
+static void vm_down_outlives_the_master(void **)
 {
-	(void)state;
 	world_kill_master(&w, 0);
 	world_cut_link(&w);
 	settle(SIM_LEASE_LONG_MS + 1000);
@@ -119,9 +112,8 @@ static void vm_down_outlives_the_master(void **state)
 
 /* The other leaves, and this host's lease ends before it hears of that: only a certain host goes on
  * alone by it. */
-static void leave_heard_too_late(void **state)
+static void leave_heard_too_late(void **)
 {
-	(void)state;
 	world_event_type(&w, 1, CORE_EVENT_STOP);
 	hear_all(1);
 	assert_int_equal(w.host[1].disk.standing, CORE_OUTDATED);

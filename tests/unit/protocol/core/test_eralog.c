@@ -7,7 +7,7 @@
  * is the letter's place and, after a '/', another branch. */
 static struct core_eralog make(const char *text)
 {
-	struct core_eralog log = {0};
+	struct core_eralog log = {};
 	uint64_t branch = 0;
 	for (const char *p = text; *p; p++) {
 		if (*p == '/') {
@@ -45,9 +45,8 @@ static const struct compared compared[] = {
     {"A", "/A", CORE_UNRELATED, CORE_UNRELATED},
 };
 
-static void compares(void **state)
+static void compares(void **)
 {
-	(void)state;
 	for (size_t i = 0; i < sizeof compared / sizeof compared[0]; i++) {
 		const struct compared *c = &compared[i];
 		struct core_eralog a = make(c->a), b = make(c->b);
@@ -61,9 +60,8 @@ static void compares(void **state)
 }
 
 /* A pair era that the other may not have is not written in. */
-static void last_writer_has_written(void **state)
+static void last_writer_has_written(void **)
 {
-	(void)state;
 	struct core_eralog log = make("APB");
 	assert_int_equal(core_eralog_last_writer(&log), 1);
 	assert_true(core_eralog_append(&log, 4, 0, 3, 0));
@@ -75,18 +73,16 @@ static void last_writer_has_written(void **state)
 }
 
 /* The writer that breaks a tie is that of the last era that both have (both must agree on it). */
-static void common_is_symmetric(void **state)
+static void common_is_symmetric(void **)
 {
-	(void)state;
 	struct core_eralog a = make("APP"), b = make("AP/P");
 	const struct core_era *x = core_eralog_common(&a, &b), *y = core_eralog_common(&b, &a);
 	assert_non_null(x);
 	assert_true(x->id == y->id && x->number == 2);
 }
 
-static void trims_to_the_newest(void **state)
+static void trims_to_the_newest(void **)
 {
-	(void)state;
 	struct core_eralog whole = make("APAPAPAP"), cut = whole;
 	core_eralog_trim(&cut, 3);
 	assert_int_equal(cut.count, 3);
@@ -96,10 +92,9 @@ static void trims_to_the_newest(void **state)
 	assert_int_equal(cut.era[3].number, 9);
 }
 
-static void full_log_is_refused(void **state)
+static void full_log_is_refused(void **)
 {
-	(void)state;
-	struct core_eralog log = {0};
+	struct core_eralog log = {};
 	for (unsigned i = 0; i < CORE_ERAS; i++)
 		assert_true(core_eralog_append(&log, i + 1, 0, 3, 0));
 	assert_false(core_eralog_append(&log, 999, 0, 1, 0));

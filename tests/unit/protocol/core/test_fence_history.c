@@ -16,9 +16,8 @@
 static struct vt_fence_snapshot snap, again;
 static char line[VT_FENCE_LINE_MAX];
 
-static int clear(void **state)
+static int clear(void **)
 {
-	(void)state;
 	memset(&snap, 0, sizeof snap);
 	snap.known = true;
 	return 0;
@@ -45,10 +44,9 @@ static uint64_t record(void)
 
 /* An entry that fencers exchange late, or that a clock puts before an older one, is not what
  * counts. */
-static void only_what_was_heard_counts(void **state)
+static void only_what_was_heard_counts(void **)
 {
 	struct vt_fence_live live = {.nonce = 42};
-	(void)state;
 	add("reboot", VT_FENCE_DONE, 100, 0);
 	assert_true(record() != 0);
 	assert_int_equal(vt_fence_apply(&live, &snap), 0);
@@ -78,11 +76,10 @@ static void only_what_was_heard_counts(void **state)
 }
 
 /* What is under way is in the history alone; a node that it knows nothing else of is added. */
-static void heard_and_pending(void **state)
+static void heard_and_pending(void **)
 {
 	struct vt_fence_live live = {.nonce = 42};
 	char name[16];
-	(void)state;
 	add("reboot", VT_FENCE_PENDING, 0, 0);
 	assert_int_equal(vt_fence_heard(&live, "host1", "off"), 0);
 	assert_int_equal(vt_fence_apply(&live, &snap), 0);
@@ -97,33 +94,29 @@ static void heard_and_pending(void **state)
 	assert_int_equal(vt_fence_apply(&live, &snap), -E2BIG);
 }
 
-static void unfencing_proves_nothing(void **state)
+static void unfencing_proves_nothing(void **)
 {
-	(void)state;
 	add("on", VT_FENCE_DONE, 100, 0);
 	add("on", VT_FENCE_PENDING, 0, 0);
 	add("monitor", VT_FENCE_DONE, 100, 0);
 	assert_null(vt_fence_find(&snap, "host2"));
 }
 
-static void failure_proves_nothing(void **state)
+static void failure_proves_nothing(void **)
 {
-	(void)state;
 	add("reboot", VT_FENCE_OTHER, 100, 0);
 	assert_null(vt_fence_find(&snap, "host2"));
 }
 
-static void pending_is_no_proof(void **state)
+static void pending_is_no_proof(void **)
 {
-	(void)state;
 	add("off", VT_FENCE_PENDING, 0, 0);
 	assert_int_equal(record(), 0);
 	assert_true(vt_fence_find(&snap, "host2")->pending);
 }
 
-static void last_success_in_any_order(void **state)
+static void last_success_in_any_order(void **)
 {
-	(void)state;
 	add("reboot", VT_FENCE_DONE, 200, 5);
 	uint64_t last = record();
 	assert_int_not_equal(last, 0);
@@ -141,9 +134,8 @@ static void last_success_in_any_order(void **state)
 	assert_int_equal(record(), last);
 }
 
-static void identities_differ(void **state)
+static void identities_differ(void **)
 {
-	(void)state;
 	add("reboot", VT_FENCE_DONE, 100, 1);
 	uint64_t first = record();
 	clear(NULL);
@@ -157,9 +149,8 @@ static void identities_differ(void **state)
 	assert_int_equal(record(), first);
 }
 
-static void later_failure_keeps_the_success(void **state)
+static void later_failure_keeps_the_success(void **)
 {
-	(void)state;
 	add("reboot", VT_FENCE_DONE, 100, 1);
 	uint64_t first = record();
 	add("reboot", VT_FENCE_OTHER, 300, 1);
@@ -167,9 +158,8 @@ static void later_failure_keeps_the_success(void **state)
 	assert_int_equal(record(), first);
 }
 
-static void odd_entries_are_passed_over(void **state)
+static void odd_entries_are_passed_over(void **)
 {
-	(void)state;
 	struct vt_fence_entry e = {.action = "off", .state = VT_FENCE_DONE};
 	assert_int_equal(vt_fence_add(&snap, &e), 0);
 	e.target = "two words";
@@ -180,11 +170,10 @@ static void odd_entries_are_passed_over(void **state)
 	assert_int_not_equal(record(), 0);
 }
 
-static void too_many_nodes(void **state)
+static void too_many_nodes(void **)
 {
 	char name[16];
 	struct vt_fence_entry e = {.target = name, .action = "off", .state = VT_FENCE_DONE};
-	(void)state;
 	for (int i = 0; i < VT_FENCE_NODES; i++) {
 		snprintf(name, sizeof name, "n%d", i);
 		assert_int_equal(vt_fence_add(&snap, &e), 0);
@@ -193,9 +182,8 @@ static void too_many_nodes(void **state)
 	assert_int_equal(vt_fence_add(&snap, &e), -E2BIG);
 }
 
-static void text_survives(void **state)
+static void text_survives(void **)
 {
-	(void)state;
 	add("reboot", VT_FENCE_DONE, 100, 1);
 	add("off", VT_FENCE_PENDING, 0, 0);
 	snap.read_ns = 123456789;
@@ -213,7 +201,7 @@ static void text_survives(void **state)
 	assert_int_equal(again.nodes, 0);
 }
 
-static void corrupt_lines(void **state)
+static void corrupt_lines(void **)
 {
 	static const char *const bad[] = {
 	    "",
@@ -232,7 +220,6 @@ static void corrupt_lines(void **state)
 	    "known 5\nknown 6",
 	    "known 99999999999999999999999",
 	};
-	(void)state;
 	for (size_t i = 0; i < sizeof bad / sizeof bad[0]; i++) {
 		assert_int_equal(vt_fence_parse(&again, bad[i], strlen(bad[i])), -EBADMSG);
 		assert_false(again.known); /* nothing of it is believed */
@@ -248,9 +235,8 @@ static uint64_t remembered(void)
 	return record();
 }
 
-static void lost_history_forges_nothing(void **state)
+static void lost_history_forges_nothing(void **)
 {
-	(void)state;
 	memset(&memory, 0, sizeof memory);
 	add("reboot", VT_FENCE_DONE, 100, 1);
 	uint64_t first = remembered();

@@ -16,9 +16,8 @@ static struct core_guard armed(void)
 				   .watchdog_ns = S(10)};
 }
 
-static void ends_when_proofs_are_over(void **state)
+static void ends_when_proofs_are_over(void **)
 {
-	(void)state;
 	struct core_guard g = armed();
 	assert_int_equal(core_guard(&g, S(101)), CORE_GUARD_FEED);
 	assert_int_equal(core_guard(&g, S(117) - 1), CORE_GUARD_FEED);
@@ -31,27 +30,24 @@ static void ends_when_proofs_are_over(void **state)
 	assert_true(core_guard(&g, S(127)) & CORE_GUARD_END);
 }
 
-static void the_watchdog_alone(void **state)
+static void the_watchdog_alone(void **)
 {
-	(void)state;
 	struct core_guard g = armed();
 	g.self_fence = false;
 	assert_int_equal(core_guard(&g, S(500)), CORE_GUARD_STARVE);
 }
 
 /* A lease shorter than the pause between proofs: one proof is not over before the next one. */
-static void a_fresh_proof(void **state)
+static void a_fresh_proof(void **)
 {
-	(void)state;
 	struct core_guard g = armed();
 	g.own_ns = S(1);
 	assert_int_equal(core_guard(&g, S(101) + S(1) / 2), CORE_GUARD_FEED);
 	assert_true(core_guard(&g, S(102)) & CORE_GUARD_END);
 }
 
-static void nothing_to_end(void **state)
+static void nothing_to_end(void **)
 {
-	(void)state;
 	struct core_guard g = armed();
 	g.proof_ns = 0; /* it was never of the cluster */
 	assert_int_equal(core_guard(&g, S(500)), CORE_GUARD_FEED);
@@ -63,9 +59,8 @@ static void nothing_to_end(void **state)
 	assert_int_equal(core_guard(&g, S(101)), 0); /* nothing holds it up */
 }
 
-static void another_life(void **state)
+static void another_life(void **)
 {
-	(void)state;
 	struct core_guard g = armed();
 	assert_false(core_guard_overdue(&g, S(117) - 1));
 	assert_true(core_guard_overdue(&g, S(117)));
@@ -76,9 +71,8 @@ static void another_life(void **state)
 	assert_false(core_guard_overdue(&g, S(500)));
 }
 
-static void a_watchdog_that_fits(void **state)
+static void a_watchdog_that_fits(void **)
 {
-	(void)state;
 	assert_int_equal(core_guard_lease_ms(8000, 3000), 8000);
 	assert_int_equal(core_guard_lease_ms(8000, 10000), 22223);
 	assert_true(core_guard_watchdog_fits(S(10), S(27)));
@@ -86,11 +80,10 @@ static void a_watchdog_that_fits(void **state)
 	assert_false(core_guard_watchdog_fits(S(10), S(20) - 1));
 }
 
-static void a_hanging_system_disk_ends_a_host_that_is_not_needed(void **state)
+static void a_hanging_system_disk_ends_a_host_that_is_not_needed(void **)
 {
 	const struct core_stall hangs = {.system_wait_ns = 45, .expired_limit_ns = 50};
 	struct core_stall s = hangs;
-	(void)state;
 	assert_true(core_stall_ends_host(&s));
 	s.has_tied_vm = true;
 	assert_false(core_stall_ends_host(&s));

@@ -11,9 +11,8 @@ static struct core_permit permit_at_100(enum core_permit_kind kind)
 	return (struct core_permit){.kind = kind, .lease_ms = 10000, .lease_end_ns = 109 * S};
 }
 
-static void ends_with_the_whole_lease(void **state)
+static void ends_with_the_whole_lease(void **)
 {
-	(void)state;
 	struct core_permit p = permit_at_100(CORE_PERMIT_LEASED);
 	assert_int_equal(core_permit_order(&p, false, 110 * S - 1), CORE_GUEST_RUNS);
 	assert_int_equal(core_permit_order(&p, false, 110 * S), CORE_GUEST_PAUSES);
@@ -21,9 +20,8 @@ static void ends_with_the_whole_lease(void **state)
 	assert_int_equal(core_permit_deadline_ns(&p), 120 * S);
 }
 
-static void only_a_guest_that_cannot_go_on_is_ended(void **state)
+static void only_a_guest_that_cannot_go_on_is_ended(void **)
 {
-	(void)state;
 	static const enum core_guest_order expected[CORE_PERMIT_KINDS] = {
 	    [CORE_PERMIT_NO_GUEST] = CORE_GUEST_RUNS, [CORE_PERMIT_ALONE] = CORE_GUEST_RUNS,
 	    [CORE_PERMIT_LEASED] = CORE_GUEST_PAUSES, [CORE_PERMIT_PAUSED] = CORE_GUEST_PAUSES,
@@ -38,9 +36,8 @@ static void only_a_guest_that_cannot_go_on_is_ended(void **state)
 	assert_int_equal(core_permit_order(&demoted, true, 200 * S), CORE_GUEST_ENDS);
 }
 
-static void only_an_unbroken_chain_of_proofs_counts(void **state)
+static void only_an_unbroken_chain_of_proofs_counts(void **)
 {
-	(void)state;
 	struct core_permit p = permit_at_100(CORE_PERMIT_LEASED);
 	core_permit_prove(&p, 108 * S);
 	core_permit_prove(&p, 0); /* there is no witness */
@@ -52,9 +49,8 @@ static void only_an_unbroken_chain_of_proofs_counts(void **state)
 	assert_int_equal(core_permit_deadline_ns(&p), 110 * S);
 }
 
-static void a_worker_that_catches_up_takes_no_proof_back(void **state)
+static void a_worker_that_catches_up_takes_no_proof_back(void **)
 {
-	(void)state;
 	struct core_permit p = permit_at_100(CORE_PERMIT_LEASED), old = p;
 	core_permit_prove(&p, 108 * S);
 	core_permit_replace(&p, &old);
@@ -65,9 +61,8 @@ static void a_worker_that_catches_up_takes_no_proof_back(void **state)
 	assert_int_equal(core_permit_deadline_ns(&p), 110 * S + S / 2);
 }
 
-static void the_guest_of_a_dead_worker_needs_a_lease(void **state)
+static void the_guest_of_a_dead_worker_needs_a_lease(void **)
 {
-	(void)state;
 	struct core_permit p = {.kind = CORE_PERMIT_ALONE, .lease_ms = 10000};
 	core_permit_orphan(&p, 100 * S);
 	core_permit_prove(&p, 105 * S);
@@ -86,17 +81,15 @@ static void cut_host1_off(void)
 	w.link_net_up = w.host[0].quorate = false;
 }
 
-static void a_stall_alone_halts_no_guest(void **state)
+static void a_stall_alone_halts_no_guest(void **)
 {
-	(void)state;
 	world_stop_worker(&w, 0, 3 * SIM_LEASE_LONG_MS);
 	settle(2 * SIM_LEASE_LONG_MS);
 	assert_true(w.host[0].guard.has_guest && !w.host[0].guard.holds);
 }
 
-static void a_stall_in_an_outage_pauses_the_guest(void **state)
+static void a_stall_in_an_outage_pauses_the_guest(void **)
 {
-	(void)state;
 	world_stop_worker(&w, 0, 2 * SIM_LEASE_LONG_MS);
 	cut_host1_off();
 	settle(SIM_LEASE_LONG_MS);
@@ -110,9 +103,8 @@ static void a_stall_in_an_outage_pauses_the_guest(void **state)
 	assert_true(w.host[0].guard.has_guest && !w.host[0].guard.holds);
 }
 
-static void a_guest_with_a_failed_disk_ends_with_the_lease(void **state)
+static void a_guest_with_a_failed_disk_ends_with_the_lease(void **)
 {
-	(void)state;
 	world_event_type(&w, 0, CORE_EVENT_DISK_FAILED);
 	settle(2 * SIM_LEASE_LONG_MS);
 	assert_true(w.host[0].guard.has_guest);
@@ -121,9 +113,8 @@ static void a_guest_with_a_failed_disk_ends_with_the_lease(void **state)
 	assert_false(w.host[0].guard.has_guest);
 }
 
-static void the_destination_of_a_move_needs_a_lease(void **state)
+static void the_destination_of_a_move_needs_a_lease(void **)
 {
-	(void)state;
 	assert_int_equal(core_permit_of(&w.host[1].core).kind, CORE_PERMIT_NO_GUEST);
 	world_event_type(&w, 0, CORE_EVENT_MOVE);
 	settle(100);

@@ -10,9 +10,8 @@
 #define NEWEST(...) core_is_newest(&(struct core_durable){__VA_ARGS__})
 #define LEFT_S(...) core_survivor_left_s(&(struct core_survivor){.waited_s = 200, __VA_ARGS__})
 
-static void only_a_copy_that_went_on_alone_is_the_newest(void **state)
+static void only_a_copy_that_went_on_alone_is_the_newest(void **)
 {
-	(void)state;
 	assert_true(NEWEST(.standing = CORE_SOLO));
 	assert_false(NEWEST(.standing = CORE_SOLO, .fork = true));
 	assert_false(NEWEST(.standing = CORE_PAIRED));
@@ -20,9 +19,8 @@ static void only_a_copy_that_went_on_alone_is_the_newest(void **state)
 	assert_false(NEWEST(.standing = CORE_SYNCING));
 }
 
-static void each_doubt_needs_a_person(void **state)
+static void each_doubt_needs_a_person(void **)
 {
-	(void)state;
 	assert_int_equal(LEFT_S(.after_s = 201, .newest = true), 1);
 	assert_int_equal(LEFT_S(.after_s = 180, .newest = true), 0);
 	assert_int_equal(LEFT_S(.after_s = 0, .newest = true), -1);
@@ -38,9 +36,8 @@ static long after_s(const char *text)
 	return rc < 0 ? rc : (long)conf.start_alone_s;
 }
 
-static void the_time_can_be_set(void **state)
+static void the_time_can_be_set(void **)
 {
-	(void)state;
 	assert_int_equal(after_s(""), 180);
 	assert_int_equal(after_s("start_alone_after_s = 1800"), 1800);
 	assert_int_equal(after_s("start_alone_after_s = never"), 0);

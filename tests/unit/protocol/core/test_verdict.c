@@ -41,10 +41,9 @@ static void expect(const struct core_fence_facts *f, uint64_t now, enum core_fen
 		fail_msg("state %d why %d, not %d %d", v.state, v.why, state, why);
 }
 
-static void silence_and_own_vote(void **state)
+static void silence_and_own_vote(void **)
 {
 	struct core_fence_facts f = cut_off();
-	(void)state;
 	expect(&f, S(139), CORE_FENCE_WAITING, CORE_WHY_SILENCE);
 	assert_true(core_fence_verdict(&f, S(139)).left_ns == S(1));
 	expect(&f, S(140), CORE_FENCE_DONE, CORE_WHY_SILENT);
@@ -55,10 +54,9 @@ static void silence_and_own_vote(void **state)
 	expect(&f, S(1000), CORE_FENCE_WAITING, CORE_WHY_NO_QUORUM);
 }
 
-static void witness_without_a_break(void **state)
+static void witness_without_a_break(void **)
 {
 	struct core_fence_facts f = cut_off();
-	(void)state;
 	f.third_vote = false;
 	expect(&f, S(1000), CORE_FENCE_REFUSED, CORE_WHY_NO_WITNESS); /* TRAPS 16 */
 	f.witness = true;
@@ -71,10 +69,9 @@ static void witness_without_a_break(void **state)
 	expect(&f, S(1000), CORE_FENCE_WAITING, CORE_WHY_NOT_REACHED);
 }
 
-static void setup(void **state)
+static void setup(void **)
 {
 	struct core_fence_facts f = cut_off();
-	(void)state;
 	f.third_vote = false;
 	f.allow_unfenced = true;
 	expect(&f, S(139), CORE_FENCE_WAITING, CORE_WHY_SILENCE);
@@ -90,10 +87,9 @@ static void setup(void **state)
 	expect(&f, S(1000), CORE_FENCE_REFUSED, CORE_WHY_UNKNOWN_NODE);
 }
 
-static void member_is_ordered(void **state)
+static void member_is_ordered(void **)
 {
 	struct core_fence_facts f = healthy();
-	(void)state;
 	expect(&f, S(200), CORE_FENCE_ORDER, CORE_WHY_ORDERED);
 	f.order = CORE_ORDER_SENT;
 	f.order_ns = S(200);
@@ -132,10 +128,9 @@ static void member_is_ordered(void **state)
 	expect(&f, S(201), CORE_FENCE_WAITING, CORE_WHY_NO_QUORUM);
 }
 
-static void who_came_back_lives(void **state)
+static void who_came_back_lives(void **)
 {
 	struct core_fence_facts f = healthy();
-	(void)state;
 	f.away = true;
 	expect(&f, S(200), CORE_FENCE_REFUSED, CORE_WHY_CAME_BACK);
 	f.away = false;
@@ -147,10 +142,9 @@ static void who_came_back_lives(void **state)
 }
 
 /* They were apart from 100 to 160. What is delivered right after that was sent before. */
-static void order_from_before_the_break(void **state)
+static void order_from_before_the_break(void **)
 {
-	struct core_seen seen = {0};
-	(void)state;
+	struct core_seen seen = {};
 	core_seen_member(&seen, true, S(10));
 	assert_false(core_order_is_late(&seen, S(11))); /* this host's vmtwind has just begun */
 	core_seen_member(&seen, false, S(100));
@@ -160,10 +154,9 @@ static void order_from_before_the_break(void **state)
 	assert_false(core_order_is_late(&seen, S(180)));
 }
 
-static void member_without_daemon(void **state)
+static void member_without_daemon(void **)
 {
 	struct core_fence_facts f = healthy();
-	(void)state;
 	f.daemon = false;
 	f.silent_ns = S(150);
 	expect(&f, S(189), CORE_FENCE_WAITING, CORE_WHY_HANGS);
@@ -175,11 +168,10 @@ static void member_without_daemon(void **state)
 }
 
 /* Its vmtwind ends at 20; its node is cut off at 50 and may start another one there. */
-static void silence_begins_anew(void **state)
+static void silence_begins_anew(void **)
 {
-	struct core_seen s = {0};
+	struct core_seen s = {};
 	uint64_t since = 0;
-	(void)state;
 	core_seen_member(&s, true, S(10));
 	core_seen_daemon(&s, true, S(11));
 	assert_true(s.member_ns == S(10) && s.silent_ns == 0);
@@ -207,7 +199,7 @@ static void silence_begins_anew(void **state)
 /* Told since 10 s, proved every second since 12 s, votes known. */
 static struct core_vote with_vote(void)
 {
-	struct core_vote v = {0};
+	struct core_vote v = {};
 	core_vote_read(&v, true, S(9));
 	core_vote_on_quorum(&v, true, S(10));
 	for (uint64_t t = 12; t <= 60; t++)
@@ -216,9 +208,8 @@ static struct core_vote with_vote(void)
 	return v;
 }
 
-static void the_vote_without_a_break(void **state)
+static void the_vote_without_a_break(void **)
 {
-	(void)state;
 	struct core_vote v = with_vote();
 	assert_true(core_vote_since(&v, S(60)) == S(12)); /* the later of both */
 	v.proof_since_ns = S(5);
@@ -236,9 +227,8 @@ static void the_vote_without_a_break(void **state)
 	assert_true(core_vote_since(&v, S(65)) == S(65));
 }
 
-static void votes_that_change(void **state)
+static void votes_that_change(void **)
 {
-	(void)state;
 	struct core_vote v = with_vote();
 	/* a device was removed: until now the other side may have had its vote */
 	core_vote_read(&v, true, S(60));
@@ -254,9 +244,8 @@ static void votes_that_change(void **state)
 	assert_true(core_vote_since(&v, S(60)) == 0); /* never told */
 }
 
-static void who_hangs_is_silent(void **state)
+static void who_hangs_is_silent(void **)
 {
-	(void)state;
 	struct core_seen s = {.member_ns = S(1)};
 	assert_true(core_silent_since(&s, S(50), S(54)) == 0);
 	assert_true(core_silent_since(&s, S(50), S(55)) == S(50));
@@ -265,9 +254,8 @@ static void who_hangs_is_silent(void **state)
 	assert_true(core_silent_since(&s, S(50), S(51)) == S(40));
 }
 
-static void who_was_ordered_off_stays_so(void **state)
+static void who_was_ordered_off_stays_so(void **)
 {
-	(void)state;
 	struct core_seen s = {.member_ns = S(1)};
 	core_seen_left(&s, S(50));
 	assert_true(core_seen_stays_ended(&s, CORE_ORDER_OBEYED, S(50)));
@@ -279,13 +267,12 @@ static void who_was_ordered_off_stays_so(void **state)
 	assert_false(core_seen_stays_ended(&s, CORE_ORDER_OBEYED, S(50)));
 }
 
-static void the_sums(void **state)
+static void the_sums(void **)
 {
 	struct vt_cluster_timing t = {.token_ms = 3000,
 				      .consensus_ms = 3600,
 				      .device_timeout_ms = 10000,
 				      .device_sync_ms = 30000};
-	(void)state;
 	assert_int_equal(vt_timing_notice_ms(&t), 6600);
 	assert_int_equal(vt_timing_margin_ms(&t, 30000), 6600 + 60 + 1000);
 	assert_int_equal(vt_timing_fence_ms(&t, 30000), 37660);
@@ -296,19 +283,17 @@ static void the_sums(void **state)
 	assert_int_equal(vt_timing_own_ms(30000), 27000);
 }
 
-static void a_lease_is_the_longest_unless_it_is_known(void **state)
+static void a_lease_is_the_longest_unless_it_is_known(void **)
 {
-	(void)state;
 	assert_int_equal(core_fence_lease_ms(8000, false), 8000);
 	assert_int_equal(core_fence_lease_ms(0, true), 30000);
 	assert_int_equal(core_fence_lease_ms(0, false), 600000);
 }
 
-static void a_shorter_lease_counts_when_the_longer_one_is_over(void **state)
+static void a_shorter_lease_counts_when_the_longer_one_is_over(void **)
 {
 	const uint64_t second = 1000000000u;
-	struct core_reported_lease l = {0};
-	(void)state;
+	struct core_reported_lease l = {};
 	core_lease_on_report(&l, 30000, 100 * second);
 	core_lease_on_report(&l, 30000, 200 * second);
 	core_lease_on_report(&l, 8000, 260 * second);
@@ -319,10 +304,9 @@ static void a_shorter_lease_counts_when_the_longer_one_is_over(void **state)
 	assert_int_equal(l.ms, 600000);
 }
 
-static void a_hiccup_switches_nobody_off(void **state)
+static void a_hiccup_switches_nobody_off(void **)
 {
 	struct core_fence_facts f = cut_off();
-	(void)state;
 	assert_int_equal(core_power_verdict(&f, S(109)).state, CORE_FENCE_WAITING);
 	assert_int_equal(core_power_verdict(&f, S(110)).why, CORE_WHY_STAYS_AWAY);
 	f.witness = true;
@@ -343,12 +327,11 @@ static void a_hiccup_switches_nobody_off(void **state)
 	assert_int_equal(core_power_verdict(&f, S(101)).why, CORE_WHY_NO_GRACE_NEEDED);
 }
 
-static void patience_after_an_outage_only(void **state)
+static void patience_after_an_outage_only(void **)
 {
 	struct core_fence_facts f = cut_off();
-	struct core_outage outage = {0};
+	struct core_outage outage = {};
 	struct core_seen seen = {.left_ns = S(100)};
-	(void)state;
 	core_outage_proof(&outage, S(101), 7200);
 	core_outage_proof(&outage, S(108), 7200);
 	assert_int_equal(core_outage_of(&outage, &seen), 0);

@@ -108,10 +108,9 @@ static void on_down(void *ctx, const char *text)
 	snprintf(e->down_text, sizeof e->down_text, "%s", text);
 }
 
-static void on_note(void *ctx, enum vt_level level, const char *text)
+static void on_note(void *ctx, [[maybe_unused]] enum vt_level level, const char *text)
 {
 	struct end *e = ctx;
-	(void)level;
 	e->notes++;
 	snprintf(e->note, sizeof e->note, "%s", text);
 }
@@ -238,7 +237,7 @@ static void pair_init(struct pair *p, bool relayed)
 
 static void end_open(struct end *e, const struct link_config *config)
 {
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	const struct link_events events = {.ctx = e,
 					   .up = on_up,
 					   .down = on_down,

@@ -20,9 +20,8 @@ static gnutls_datum_t key_of(gnutls_cipher_algorithm_t algorithm)
 	return (gnutls_datum_t){secret, (unsigned)gnutls_cipher_get_key_size(algorithm)};
 }
 
-static int fill(void **state)
+static int fill(void **)
 {
-	(void)state;
 	for (size_t i = 0; i < sizeof plain; i++)
 		plain[i] = (uint8_t)(i * 2654435761u >> 11);
 	return 0;
@@ -58,11 +57,10 @@ static void of_length(const struct tls_cipher *c, gnutls_aead_cipher_hd_t judge,
 	assert_memory_equal(made + length + 1, right + TLS_HEAD + sealed, GUARD);
 }
 
-static void the_bytes_of_gnutls(void **state)
+static void the_bytes_of_gnutls(void **)
 {
-	struct tls_cipher c = {0};
+	struct tls_cipher c = {};
 	gnutls_aead_cipher_hd_t judge;
-	(void)state;
 	for (size_t i = 0; i < sizeof algorithms / sizeof algorithms[0]; i++) {
 		gnutls_datum_t key = key_of(algorithms[i]);
 		assert_int_equal(tls_cipher_begin(&c, algorithms[i], &key), 0);
@@ -77,12 +75,11 @@ static void the_bytes_of_gnutls(void **state)
 	assert_false(tls_cipher_has_key(&c));
 }
 
-static void each_bit_counts(void **state)
+static void each_bit_counts(void **)
 {
 	enum { LENGTH = 300, SIZE = TLS_HEAD + LENGTH + TLS_TAIL };
-	uint8_t record[SIZE] = {0}, to[LENGTH + 1], other[TLS_NONCE] = {0};
-	struct tls_cipher c = {0};
-	(void)state;
+	uint8_t record[SIZE] = {}, to[LENGTH + 1], other[TLS_NONCE] = {};
+	struct tls_cipher c = {};
 	for (size_t i = 0; i < sizeof algorithms / sizeof algorithms[0]; i++) {
 		gnutls_datum_t key = key_of(algorithms[i]);
 		assert_int_equal(tls_cipher_begin(&c, algorithms[i], &key), 0);

@@ -11,7 +11,7 @@
 
 static enum pack_codec after(unsigned mbit, unsigned peer_full_percent, bool waits)
 {
-	struct compression s = {0};
+	struct compression s = {};
 	for (uint64_t n = 1; n <= 3; n++) {
 		const struct compression_sample seconds = {n * mbit * 125000, n * 1000000,
 							   n * peer_full_percent * 10000, waits};
@@ -23,9 +23,8 @@ static enum pack_codec after(unsigned mbit, unsigned peer_full_percent, bool wai
 	return compression_choose_codec(&s, NOW);
 }
 
-static void only_while_the_network_is_the_limit(void **state)
+static void only_while_the_network_is_the_limit(void **)
 {
-	(void)state;
 	assert_int_equal(after(100, 0, true), PACK_ZSTD);
 	assert_int_equal(after(1000, 0, true), PACK_LZ4);
 	assert_int_equal(after(10000, 0, true), PACK_NONE);
@@ -33,11 +32,10 @@ static void only_while_the_network_is_the_limit(void **state)
 	assert_int_equal(after(100, 90, true), PACK_NONE);
 }
 
-static void gives_up_on_what_does_not_shrink(void **state)
+static void gives_up_on_what_does_not_shrink(void **)
 {
 	struct compression s = {.waited_ns = NOW, .codec = PACK_LZ4};
 	unsigned tries = 0;
-	(void)state;
 	for (int i = 0; i < 1000; i++)
 		if (compression_choose_codec(&s, NOW) != PACK_NONE) {
 			compression_record_result(&s, false);
@@ -48,12 +46,11 @@ static void gives_up_on_what_does_not_shrink(void **state)
 	assert_int_equal(compression_choose_codec(&s, NOW), PACK_LZ4);
 }
 
-static void only_the_exact_length_comes_back(void **state)
+static void only_the_exact_length_comes_back(void **)
 {
 	static uint8_t plain[FRAME_PAYLOAD_MAX], back[FRAME_PAYLOAD_MAX];
 	const size_t length = sizeof plain - 1;
-	struct packer p = {0};
-	(void)state;
+	struct packer p = {};
 	for (size_t i = 0; i < sizeof plain; i++)
 		plain[i] = (uint8_t)(i % 251);
 	for (enum pack_codec codec = PACK_LZ4; codec <= PACK_ZSTD; codec++) {
@@ -69,7 +66,7 @@ static void only_the_exact_length_comes_back(void **state)
 	pack_free(&p);
 }
 
-static void lengths_are_bounded_by_the_header(void **state)
+static void lengths_are_bounded_by_the_header(void **)
 {
 	static const struct {
 		uint8_t codec;
@@ -80,7 +77,6 @@ static void lengths_are_bounded_by_the_header(void **state)
 		    {PACK_ZEROES, 1, -EBADMSG}, {PACK_NONE, 1, -EBADMSG},
 		    {PACK_CODECS, 1, -EBADMSG}};
 	uint8_t wire[FRAME_HEADER_SIZE];
-	(void)state;
 	for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
 		struct frame_header h = {.type = FRAME_WRITE,
 					 .length = 4096,

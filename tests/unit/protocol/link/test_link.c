@@ -14,9 +14,8 @@ static void opened(struct pair *p, bool relayed)
 	UNTIL(p, p->c.ups == 1 && p->l.ups == 1, 5000);
 }
 
-static void frames_both_ways(void **state)
+static void frames_both_ways(void **)
 {
-	(void)state;
 	static const uint32_t lengths[] = {0, 1, 16, 4096, 16384, 70000, FRAME_PAYLOAD_MAX};
 	struct pair p;
 	opened(&p, false);
@@ -39,9 +38,8 @@ static void frames_both_ways(void **state)
 	pair_close(&p);
 }
 
-static void many_frames_in_order(void **state)
+static void many_frames_in_order(void **)
 {
-	(void)state;
 	struct pair p;
 	uint64_t sum = 0;
 	opened(&p, false);
@@ -55,9 +53,8 @@ static void many_frames_in_order(void **state)
 	pair_close(&p);
 }
 
-static void new_keys_while_frames_flow(void **state)
+static void new_keys_while_frames_flow(void **)
 {
-	(void)state;
 	struct pair p;
 	opened(&p, false);
 	for (unsigned i = 1; i <= 600; i++) {
@@ -94,36 +91,32 @@ static void refused(struct pair *p, const char *note_l, const char *note_c)
 	pair_close(p);
 }
 
-static void wrong_key(void **state)
+static void wrong_key(void **)
 {
-	(void)state;
 	struct pair p;
 	pair_init(&p, false);
 	p.cc.key[31] ^= 1;
 	refused(&p, "wrong key", "wrong key");
 }
 
-static void wrong_unit_id(void **state)
+static void wrong_unit_id(void **)
 {
-	(void)state;
 	struct pair p;
 	pair_init(&p, false);
 	p.cc.unit_id[0] ^= 1;
 	refused(&p, "another unit", "wrong key: are /etc/corosync/authkey and the unit's id");
 }
 
-static void wrong_unit_name(void **state)
+static void wrong_unit_name(void **)
 {
-	(void)state;
 	struct pair p;
 	pair_init(&p, false);
 	p.cc.unit = "vm2";
 	refused(&p, "another unit (vm2/", NULL);
 }
 
-static void wrong_pairing(void **state)
+static void wrong_pairing(void **)
 {
-	(void)state;
 	struct pair p;
 	pair_init(&p, false);
 	pair_open(&p);
@@ -137,9 +130,8 @@ static void wrong_pairing(void **state)
 	pair_close(&p);
 }
 
-static void wrong_incarnation(void **state)
+static void wrong_incarnation(void **)
 {
-	(void)state;
 	struct pair p;
 	pair_init(&p, false);
 	pair_open(&p);
@@ -152,9 +144,8 @@ static void wrong_incarnation(void **state)
 	pair_close(&p);
 }
 
-static void altered_in_transit(void **state)
+static void altered_in_transit(void **)
 {
-	(void)state;
 	struct pair p;
 	opened(&p, true);
 	send_pattern(&p.c, FRAME_WRITE, 1, 4096);
@@ -171,9 +162,8 @@ static void altered_in_transit(void **state)
 
 /* Noticed while a frame is being queued: nothing else of it goes out, and `down` comes from the
  * ring. */
-static void lost_within_a_frame(void **state)
+static void lost_within_a_frame(void **)
 {
-	(void)state;
 	struct pair p;
 	opened(&p, false);
 	link_disable(p.l.link);
@@ -189,9 +179,8 @@ static void lost_within_a_frame(void **state)
 	pair_close(&p);
 }
 
-static void silent_peer(void **state)
+static void silent_peer(void **)
 {
-	(void)state;
 	struct pair p;
 	pair_init(&p, false);
 	p.cc.timeout_ms = p.lc.timeout_ms = 500;
@@ -216,9 +205,8 @@ static void silent_peer(void **state)
 }
 
 /* Its handshake passes, but a write never would. */
-static void large_packets_are_lost(void **state)
+static void large_packets_are_lost(void **)
 {
-	(void)state;
 	struct pair p;
 	pair_init(&p, true);
 	p.relay.loses_large = true;
@@ -232,13 +220,12 @@ static void large_packets_are_lost(void **state)
 	pair_close(&p);
 }
 
-static void port_in_use(void **state)
+static void port_in_use(void **)
 {
-	(void)state;
 	struct pair p;
 	struct link *other = NULL;
-	struct vt_fail fail = {0};
-	struct link_events events = {0};
+	struct vt_fail fail = {};
+	struct link_events events = {};
 	pair_init(&p, false);
 	pair_open(&p);
 	assert_int_equal(link_open(&other, p.l.ring, p.l.pool, &p.lc, &events, &fail), -EADDRINUSE);
@@ -249,9 +236,8 @@ static void port_in_use(void **state)
 
 /* Somebody is gone and its socket not yet: as after kill -9 of a worker, whose ring ends a moment
  * later. */
-static void port_soon_free(void **state)
+static void port_soon_free(void **)
 {
-	(void)state;
 	struct pair p;
 	pair_init(&p, false);
 	struct sockaddr_in addr = {.sin_family = AF_INET, .sin_port = htons(p.lc.port)};
@@ -271,9 +257,8 @@ static void port_soon_free(void **state)
 	pair_close(&p);
 }
 
-static void disable_and_enable(void **state)
+static void disable_and_enable(void **)
 {
-	(void)state;
 	struct pair p;
 	opened(&p, false);
 	for (int i = 1; i <= 3; i++) {
@@ -295,9 +280,8 @@ static void disable_and_enable(void **state)
 }
 
 /* A cut leaves the listener with a connection that looks alive: the new one takes its place. */
-static void newest_wins(void **state)
+static void newest_wins(void **)
 {
-	(void)state;
 	struct pair p;
 	pair_init(&p, true);
 	p.lc.timeout_ms = 60000;
@@ -319,9 +303,8 @@ static void newest_wins(void **state)
 }
 
 /* 14 of 16 buffers are for anybody: the rest of the frames wait, in order, nothing is lost. */
-static void empty_pool_stops_receiving(void **state)
+static void empty_pool_stops_receiving(void **)
 {
-	(void)state;
 	struct pair p;
 	uint64_t sum = 0;
 	opened(&p, false);
@@ -347,9 +330,8 @@ static void empty_pool_stops_receiving(void **state)
 }
 
 /* Requests hold every buffer that is not reserved: acknowledgements come in all the same. */
-static void acks_use_the_reserve(void **state)
+static void acks_use_the_reserve(void **)
 {
-	(void)state;
 	struct pair p;
 	struct pool_buf *bufs[14];
 	opened(&p, false);
@@ -373,9 +355,8 @@ static int raw_connect(uint16_t port)
 	return fd;
 }
 
-static void strangers(void **state)
+static void strangers(void **)
 {
-	(void)state;
 	struct pair p;
 	int fds[20];
 	pair_init(&p, false);
@@ -402,9 +383,8 @@ static void strangers(void **state)
 	pair_close(&p);
 }
 
-static void next_ring_is_tried(void **state)
+static void next_ring_is_tried(void **)
 {
-	(void)state;
 	struct pair p;
 	pair_init(&p, false);
 	p.cc.rings = p.lc.rings = 2;
@@ -426,9 +406,8 @@ static void next_ring_is_tried(void **state)
 }
 
 /* Ability 8 is the one in the offset. */
-static void a_peer_that_lacks_an_ability_is_refused(void **state)
+static void a_peer_that_lacks_an_ability_is_refused(void **)
 {
-	(void)state;
 	for (unsigned ability = 0; ability <= 8; ability++) {
 		struct pair p;
 		if (1u << ability == FRAME_SPARE)
@@ -453,13 +432,12 @@ static void a_peer_that_lacks_an_ability_is_refused(void **state)
 	}
 }
 
-static void corrupt_frame_inside_tls(void **state)
+static void corrupt_frame_inside_tls(void **)
 {
-	(void)state;
 	struct pair p;
 	opened(&p, false);
 	struct frame_header h = {.type = FRAME_WRITE, .length = 100, .seq = 3};
-	uint8_t header[FRAME_HEADER_SIZE], payload[100] = {0};
+	uint8_t header[FRAME_HEADER_SIZE], payload[100] = {};
 	frame_encode(&h, NULL, header);
 	header[8] ^= 1; /* in the sequence number */
 	tls_write(&p.c.link->up->tls, header, sizeof header);
@@ -471,9 +449,8 @@ static void corrupt_frame_inside_tls(void **state)
 	pair_close(&p);
 }
 
-static void corrupt_header_inside_tls(void **state)
+static void corrupt_header_inside_tls(void **)
 {
-	(void)state;
 	struct pair p;
 	opened(&p, false);
 	uint8_t header[FRAME_HEADER_SIZE];
@@ -490,9 +467,8 @@ static void disable_on_frame(struct end *e)
 }
 
 /* Callbacks may pull the rug from under the connection that calls them. */
-static void disable_from_callback(void **state)
+static void disable_from_callback(void **)
 {
-	(void)state;
 	struct pair p;
 	opened(&p, false);
 	p.l.on_frame = disable_on_frame;
@@ -517,12 +493,11 @@ static void write_file(const char *path, size_t n)
 	fclose(f);
 }
 
-static void key_derivation(void **state)
+static void key_derivation(void **)
 {
-	(void)state;
 	char path[] = "/tmp/vmtwin-test-key-XXXXXX";
 	uint8_t id_a[16] = {1}, id_b[16] = {2}, a[32], again[32], b[32];
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	close(mkstemp(path));
 	write_file(path, 256);
 	assert_int_equal(link_derive_key(a, path, id_a, &fail), 0);

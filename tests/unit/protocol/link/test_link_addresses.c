@@ -11,9 +11,8 @@ static void set(struct end *e, const char *self, const char *peer)
 }
 
 /* Corosync's configuration has names, and who knows their addresses has not answered yet. */
-static void a_name_waits_for_its_address(void **state)
+static void a_name_waits_for_its_address(void **)
 {
-	(void)state;
 	struct pair p;
 	pair_init(&p, false);
 	strcpy(p.cc.peer_addr[0], "host2");
@@ -28,9 +27,8 @@ static void a_name_waits_for_its_address(void **state)
 	pair_close(&p);
 }
 
-static void ipv6(void **state)
+static void ipv6(void **)
 {
-	(void)state;
 	struct pair p;
 	pair_init(&p, false);
 	strcpy(p.cc.peer_addr[0], "::1");
@@ -43,9 +41,8 @@ static void ipv6(void **state)
 
 /* The connection in use stays; the next one is made to the new address, and the old one is closed
  * to everybody. */
-static void a_change_breaks_nothing(void **state)
+static void a_change_breaks_nothing(void **)
 {
-	(void)state;
 	struct pair p;
 	struct sockaddr_in old = {.sin_family = AF_INET};
 	pair_init(&p, false);
@@ -73,9 +70,8 @@ static void a_change_breaks_nothing(void **state)
 }
 
 /* Somebody else has the port at the new address, for a while. */
-static void an_address_is_tried_again(void **state)
+static void an_address_is_tried_again(void **)
 {
-	(void)state;
 	struct pair p;
 	struct sockaddr_in addr = {.sin_family = AF_INET};
 	pair_init(&p, false);

@@ -7,9 +7,8 @@
 
 static int moves;
 
-static void on_moved(void *ctx)
+static void on_moved(void *)
 {
-	(void)ctx;
 	moves++;
 }
 
@@ -41,9 +40,8 @@ static void first_ring_works(struct pair *p, bool works)
 	link_set_addresses(p->l.link, &at);
 }
 
-static void returns_without_a_break(void **state)
+static void returns_without_a_break(void **)
 {
-	(void)state;
 	struct pair p;
 	unsigned sent = 0;
 	uint64_t sum = 0;
@@ -72,9 +70,8 @@ static void returns_without_a_break(void **state)
 }
 
 /* Buffers are short while the old connection is read to its end. */
-static void moves_with_an_empty_pool(void **state)
+static void moves_with_an_empty_pool(void **)
 {
-	(void)state;
 	struct pair p;
 	on_second_ring(&p);
 	p.l.hold = p.c.hold = true;
@@ -98,9 +95,8 @@ static void moves_with_an_empty_pool(void **state)
 	pair_close(&p);
 }
 
-static void a_faulty_ring_is_left_until_it_is_well(void **state)
+static void a_faulty_ring_is_left_until_it_is_well(void **)
 {
-	(void)state;
 	struct pair p;
 	on_second_ring(&p);
 	first_ring_works(&p, true);
@@ -116,9 +112,8 @@ static void a_faulty_ring_is_left_until_it_is_well(void **state)
 }
 
 /* It answers for less than the time that a ring must have been good. */
-static void a_ring_that_comes_and_goes_is_not_used(void **state)
+static void a_ring_that_comes_and_goes_is_not_used(void **)
 {
-	(void)state;
 	struct pair p;
 	on_second_ring(&p);
 	p.c.link->good_ns = 3600 * 1000000000ull;
@@ -133,9 +128,8 @@ static void a_ring_that_comes_and_goes_is_not_used(void **state)
 	pair_close(&p);
 }
 
-static void one_that_breaks_soon_must_be_good_for_longer(void **state)
+static void one_that_breaks_soon_must_be_good_for_longer(void **)
 {
-	(void)state;
 	struct pair p;
 	on_second_ring(&p);
 	first_ring_works(&p, true);
@@ -152,9 +146,8 @@ static void one_that_breaks_soon_must_be_good_for_longer(void **state)
 
 /* Frames are on their way on both connections when the old one breaks: that is a break of the link,
  * told once. */
-static void a_break_while_moving(void **state)
+static void a_break_while_moving(void **)
 {
-	(void)state;
 	struct pair p;
 	on_second_ring(&p);
 	first_ring_works(&p, true);

@@ -11,11 +11,10 @@
 #define DEBIAN_MOST 425984 /* twice net.core.wmem_max */
 #define GIGABIT 125000000
 
-static void only_recent_flushes_of_others_count(void **state)
+static void only_recent_flushes_of_others_count(void **)
 {
 	char file[] = "/tmp/vmtwin-test-commits-XXXXXX";
 	struct neighbours busy = {.file = file, .self = 1}, quiet = {.file = file, .self = 2};
-	(void)state;
 	close(mkstemp(file));
 	assert_false(neighbours_are_committing(&busy, SECOND));
 	neighbours_announce_flush(&busy, SECOND);
@@ -31,14 +30,13 @@ static void only_recent_flushes_of_others_count(void **state)
 
 static uint64_t first_limit(uint64_t most, uint32_t trip_us)
 {
-	struct window_limit limit = {0};
+	struct window_limit limit = {};
 	window_fit(&limit, &(struct window_network){GIGABIT, trip_us, 30000}, most, SECOND);
 	return limit.bytes;
 }
 
-static void a_window_that_is_too_small_is_not_used(void **state)
+static void a_window_that_is_too_small_is_not_used(void **)
 {
-	(void)state;
 	assert_int_equal(first_limit(DEBIAN_MOST, 200), window_bytes(GIGABIT, 200));
 	assert_int_equal(first_limit(DEBIAN_MOST, 1000), DEBIAN_MOST);
 	assert_int_equal(first_limit(DEBIAN_MOST, 10000), 0);
@@ -46,11 +44,10 @@ static void a_window_that_is_too_small_is_not_used(void **state)
 }
 
 /* It keeps 50 ms in the queue, so a window is sent 20 times a second. */
-static void other_traffic_does_not_starve_it(void **state)
+static void other_traffic_does_not_starve_it(void **)
 {
-	struct window_limit limit = {0};
+	struct window_limit limit = {};
 	struct window_network net = {60000000, 200, 50000};
-	(void)state;
 	for (uint64_t now_ns = SECOND; now_ns < 5 * SECOND; now_ns += SECOND / 20) {
 		window_fit(&limit, &net, 8u << 20, now_ns);
 		net.bytes_per_s = limit.bytes * 20;

@@ -32,10 +32,9 @@ static void send_on_slow_network(struct pair *p, uint8_t type, uint64_t seq, uin
 	send_pattern(&p->c, type, seq, length);
 }
 
-static void only_a_large_payload_leaves_the_loop(void **state)
+static void only_a_large_payload_leaves_the_loop(void **)
 {
 	struct pair p;
-	(void)state;
 	opened(&p);
 	send_on_slow_network(&p, FRAME_WRITE, 1, 8192);
 	assert_null(p.c.link->outbox.packing);
@@ -50,12 +49,11 @@ static void only_a_large_payload_leaves_the_loop(void **state)
 	pair_close(&p);
 }
 
-static void no_frame_overtakes(void **state)
+static void no_frame_overtakes(void **)
 {
 	static const uint32_t lengths[] = {FRAME_PAYLOAD_MAX, 0, 4096, 300000, 70000, 16, 65536};
 	struct pair p;
 	uint64_t sum = 0;
-	(void)state;
 	opened(&p);
 	for (unsigned seq = 1; seq <= 70; seq++) {
 		send_on_slow_network(&p, seq % 3 ? FRAME_WRITE : FRAME_ACK, seq,
@@ -73,10 +71,9 @@ static void no_frame_overtakes(void **state)
 	pair_close(&p);
 }
 
-static void the_next_link_gets_nothing_of_the_last(void **state)
+static void the_next_link_gets_nothing_of_the_last(void **)
 {
 	struct pair p;
-	(void)state;
 	opened(&p);
 	send_on_slow_network(&p, FRAME_WRITE, 1, FRAME_PAYLOAD_MAX);
 	send_on_slow_network(&p, FRAME_ACK, 2, 16);
@@ -92,10 +89,9 @@ static void the_next_link_gets_nothing_of_the_last(void **state)
 	pair_close(&p);
 }
 
-static void closing_waits_for_the_thread(void **state)
+static void closing_waits_for_the_thread(void **)
 {
 	struct pair p;
-	(void)state;
 	opened(&p);
 	for (unsigned seq = 1; seq <= 3; seq++)
 		send_on_slow_network(&p, FRAME_WRITE, seq, FRAME_PAYLOAD_MAX);
@@ -103,10 +99,9 @@ static void closing_waits_for_the_thread(void **state)
 	pair_close(&p);
 }
 
-static void without_a_thread_it_is_sent_as_it_is(void **state)
+static void without_a_thread_it_is_sent_as_it_is(void **)
 {
 	struct pair p;
-	(void)state;
 	opened(&p);
 	no_pipes = true;
 	send_on_slow_network(&p, FRAME_WRITE, 1, FRAME_PAYLOAD_MAX);

@@ -27,10 +27,8 @@ struct side {
 	bool plain_gnutls; /* an older release */
 };
 
-static bool any_identity(void *ctx, const char *identity)
+static bool any_identity(void *, [[maybe_unused]] const char *identity)
 {
-	(void)ctx;
-	(void)identity;
 	return true;
 }
 
@@ -190,27 +188,23 @@ static void exchange(bool both, unsigned whose, int old)
 	part(side);
 }
 
-static void one_direction(void **state)
+static void one_direction(void **)
 {
-	(void)state;
 	exchange(false, 0, -1);
 }
 
-static void both_directions(void **state)
+static void both_directions(void **)
 {
-	(void)state;
 	exchange(true, 0, -1);
 }
 
-static void the_other_end_renews_too(void **state)
+static void the_other_end_renews_too(void **)
 {
-	(void)state;
 	exchange(true, GNUTLS_KU_PEER, -1);
 }
 
-static void with_an_older_release(void **state)
+static void with_an_older_release(void **)
 {
-	(void)state;
 	for (int old = 0; old < 2; old++) {
 		exchange(true, 0, old);
 		exchange(true, GNUTLS_KU_PEER, old);
@@ -218,12 +212,11 @@ static void with_an_older_release(void **state)
 }
 
 /* Sizes around those of a record, written and read in pieces that are others. */
-static void any_size(void **state)
+static void any_size(void **)
 {
 	static const size_t sizes[] = {1, 16383, 16384, 16385, 32768, 100000};
 	static uint8_t out[100000], in[100000];
 	struct side side[2];
-	(void)state;
 	for (size_t i = 0; i < sizeof out; i++)
 		out[i] = (uint8_t)(i * 2654435761u >> 11);
 	for (unsigned at = 0; at < 6 * 6; at++) {
@@ -253,12 +246,11 @@ static void any_size(void **state)
 }
 
 /* Any bit of a record, of its length and of its tag counts, and so does its place. */
-static void altered_records(void **state)
+static void altered_records(void **)
 {
 	static const size_t bytes[] = {0, 1, 3, 4, 5, 40, 69, 70, 85};
 	uint8_t words[64] = {1}, got[64];
 	struct side side[2];
-	(void)state;
 	for (unsigned i = 0; i < sizeof bytes / sizeof bytes[0]; i++) {
 		meet(side);
 		tls_write(&side[0].tls, words, sizeof words);
@@ -291,11 +283,10 @@ static void altered_records(void **state)
 }
 
 /* The peer hears why a session ends. */
-static void alerts(void **state)
+static void alerts(void **)
 {
 	uint8_t words[64] = {1}, got[64];
 	struct side side[2];
-	(void)state;
 	for (int old = 0; old < 2; old++) {
 		meet(side);
 		tls_write(&side[0].tls, words, sizeof words);
@@ -365,9 +356,8 @@ static void is_forbidden(void)
 	tls_creds_free(&s.creds);
 }
 
-static void the_systems_policy_is_followed(void **state)
+static void the_systems_policy_is_followed(void **)
 {
-	(void)state;
 	set_policy("");
 	agrees_on(GNUTLS_CIPHER_AES_128_GCM, GNUTLS_GROUP_X25519);
 	set_policy("[priorities]\nSYSTEM=NORMAL:-AES-128-GCM\n");

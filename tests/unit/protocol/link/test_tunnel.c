@@ -23,11 +23,10 @@ static struct link_tunnel_config config = {.authkey = authkey,
 					   .self = "127.0.0.1",
 					   .peer = "127.0.0.1"};
 
-static int set_up(void **state)
+static int set_up(void **)
 {
 	struct sockaddr_in at = {.sin_family = AF_INET, .sin_addr.s_addr = htonl(INADDR_LOOPBACK)};
 	int key = memfd_create("authkey", 0), fd = socket(AF_INET, SOCK_STREAM, 0);
-	(void)state;
 	signal(SIGPIPE, SIG_IGN);
 	assert_int_equal(dprintf(key, "%0128d", 7), 128);
 	snprintf(authkey, sizeof authkey, "/proc/self/fd/%d", key);
@@ -87,14 +86,13 @@ static pid_t echo(void)
 	_exit(0);
 }
 
-static void only_its_own_move_gets_through_and_all_of_it(void **state)
+static void only_its_own_move_gets_through_and_all_of_it(void **)
 {
 	static unsigned char sent[BYTES], back[BYTES];
 	struct link_tunnel t;
 	struct vt_fail fail;
 	struct vt_kv kv;
 	int status = -1;
-	(void)state;
 	pid_t other = echo();
 	assert_true(open_end(&t, false, "fedcba9876543210", 500) < 0);
 	link_tunnel_close(&t);
@@ -119,10 +117,9 @@ static void only_its_own_move_gets_through_and_all_of_it(void **state)
 }
 
 /* The first of the other addresses is none. */
-static void the_other_host_may_come_on_another_ring(void **state)
+static void the_other_host_may_come_on_another_ring(void **)
 {
 	struct link_tunnel t;
-	(void)state;
 	config.self = "127.0.0.2";
 	config.others = " x 127.0.0.3 127.0.0.1";
 	pid_t other = echo();
@@ -136,16 +133,14 @@ static void the_other_host_may_come_on_another_ring(void **state)
 
 static int asked;
 
-static bool is_wanted_once(const void *ctx)
+static bool is_wanted_once(const void *)
 {
-	(void)ctx;
 	return ++asked == 1;
 }
 
-static void neither_end_waits_for_a_move_that_is_over(void **state)
+static void neither_end_waits_for_a_move_that_is_over(void **)
 {
 	struct link_tunnel t;
-	(void)state;
 	config.is_wanted = is_wanted_once;
 	for (int listens = 0; listens < 2; listens++) {
 		asked = 0;
@@ -168,11 +163,10 @@ static bool starts_the_other_end(const void *listens)
 	return true;
 }
 
-static void either_end_waits_for_a_move_that_goes_on(void **state)
+static void either_end_waits_for_a_move_that_goes_on(void **)
 {
 	static int listens;
 	struct link_tunnel t;
-	(void)state;
 	config.is_wanted = starts_the_other_end;
 	config.ctx = &listens;
 	for (listens = 0; listens < 2; listens++) {
@@ -186,9 +180,8 @@ static void either_end_waits_for_a_move_that_goes_on(void **state)
 	config.is_wanted = NULL;
 }
 
-static void what_is_on_its_way_follows_the_rate(void **state)
+static void what_is_on_its_way_follows_the_rate(void **)
 {
-	(void)state;
 	assert_int_equal(window_bytes(125000000, 200), 300000);	    /* 2.4 ms at 1 Gbit/s */
 	assert_true(window_bytes(125000000, 20000) >= 2 * 2500000); /* it can grow on a long way */
 	assert_int_equal(window_bytes(0, 0), window_bytes(1000000, 1000));
@@ -196,12 +189,11 @@ static void what_is_on_its_way_follows_the_rate(void **state)
 }
 
 /* Under vmtwind a move has no CAP_NET_ADMIN, and neither has a user other than root. */
-static void the_window_needs_no_privilege(void **state)
+static void the_window_needs_no_privilege(void **)
 {
 	int size = 0, fd = socket(AF_INET, SOCK_STREAM, 0);
 	uid_t user = geteuid();
 	struct window window = {.since_ns = 0};
-	(void)state;
 	assert_true(user != 0 || seteuid(65534) == 0);
 	window_watch(&window, fd, 0, 1000 * 1000 * 1000);
 	assert_int_equal(seteuid(user), 0);

@@ -16,9 +16,8 @@
 
 /* ---- who is who ------------------------------------------------------------------------------ */
 
-static void as_pacemaker_names_a_node(void **state)
+static void as_pacemaker_names_a_node(void **)
 {
-	(void)state;
 	assert_string_equal(vt_node_name_of("alpha", "10.0.0.1"), "alpha");
 	assert_string_equal(vt_node_name_of("", "host1"), "host1");
 	assert_string_equal(vt_node_name_of("", "host1.example.org"), "host1.example.org");
@@ -38,10 +37,9 @@ static void fill(struct vt_nodes *nodes, unsigned count)
 	}
 }
 
-static void nodes_without_names(void **state)
+static void nodes_without_names(void **)
 {
 	static struct vt_nodes nodes;
-	(void)state;
 	fill(&nodes, 2);
 	assert_null(vt_nodes_by_name(&nodes, ""));
 	const struct vt_node *peer = vt_nodes_assign_names(&nodes, 2, "host2", "host1");
@@ -54,11 +52,10 @@ static void nodes_without_names(void **state)
 	assert_string_equal(nodes.node[0].name, "");
 }
 
-static void told_by_packet(void **state)
+static void told_by_packet(void **)
 {
 	static struct vt_nodes nodes, back;
 	static uint8_t packet[VT_NODES_PACKET_MAX];
-	(void)state;
 	fill(&nodes, 3);
 	strcpy(nodes.node[1].name, "host2");
 	strcpy(nodes.node[1].ip[0], "10.0.0.2");
@@ -78,9 +75,8 @@ static void told_by_packet(void **state)
 static atomic_int answer; /* the last number of host2's address; 0: there is none */
 static atomic_int release;
 
-static int stub(const char *name, enum vt_family family, char *ip, size_t cap)
+static int stub(const char *name, [[maybe_unused]] enum vt_family family, char *ip, size_t cap)
 {
-	(void)family;
 	while (strcmp(name, "hangs") == 0 && !atomic_load(&release))
 		usleep(1000);
 	int last = atomic_load(&answer);
@@ -107,10 +103,9 @@ static void becomes(struct vt_names *names, const char *name, const char *ip, in
 	fail_msg("%s has '%s', error %d", name, got, got_error);
 }
 
-static void one_that_hangs_holds_up_nobody(void **state)
+static void one_that_hangs_holds_up_nobody(void **)
 {
 	static struct vt_names *names; /* lives as long as the process */
-	(void)state;
 	assert_int_equal(vt_names_open(&names, stub), 0);
 	atomic_store(&answer, 7);
 	vt_names_ask(names, "hangs", VT_SIX_FOUR);
@@ -121,10 +116,9 @@ static void one_that_hangs_holds_up_nobody(void **state)
 	becomes(names, "hangs", "10.0.0.7", 0);
 }
 
-static void changes_are_followed_and_failures_take_nothing_back(void **state)
+static void changes_are_followed_and_failures_take_nothing_back(void **)
 {
 	static struct vt_names *names; /* lives as long as the process */
-	(void)state;
 	assert_int_equal(vt_names_open(&names, stub), 0);
 	atomic_store(&answer, 0);
 	vt_names_ask(names, "host2", VT_SIX_FOUR);
@@ -140,10 +134,9 @@ static void changes_are_followed_and_failures_take_nothing_back(void **state)
 	becomes(names, "host2", "10.0.0.3", 0);
 }
 
-static void the_family_that_corosync_takes(void **state)
+static void the_family_that_corosync_takes(void **)
 {
 	char ip[64] = "";
-	(void)state;
 	assert_int_equal(vt_names_getaddrinfo("127.0.0.1", VT_SIX_FOUR, ip, sizeof ip), 0);
 	assert_string_equal(ip, "127.0.0.1");
 	assert_int_equal(vt_names_getaddrinfo("::1", VT_FOUR_SIX, ip, sizeof ip), 0);

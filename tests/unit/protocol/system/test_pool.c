@@ -7,9 +7,8 @@
 
 static int wakes;
 
-static void on_wake(void *ctx)
+static void on_wake(void *)
 {
-	(void)ctx;
 	wakes++;
 }
 
@@ -20,9 +19,8 @@ static void wake_and_take(void *ctx)
 	*out = pool_get((*out)->pool, false);
 }
 
-static void bounded_with_reserve(void **state)
+static void bounded_with_reserve(void **)
 {
-	(void)state;
 	struct pool_buf *bufs[16];
 	struct pool *pool = pool_create(16);
 	assert_non_null(pool);
@@ -47,9 +45,8 @@ static void bounded_with_reserve(void **state)
 	pool_destroy(pool);
 }
 
-static void references(void **state)
+static void references(void **)
 {
-	(void)state;
 	struct pool *pool = pool_create(1);
 	struct pool_buf *buf = pool_get(pool, false);
 	assert_ptr_equal(pool_ref(buf), buf);
@@ -64,9 +61,8 @@ static void references(void **state)
 	pool_destroy(pool);
 }
 
-static void wakes_once(void **state)
+static void wakes_once(void **)
 {
-	(void)state;
 	struct pool_buf *bufs[24];
 	struct pool *pool = pool_create(24);
 	for (int i = 0; i < 24; i++)
@@ -91,9 +87,8 @@ static void wakes_once(void **state)
 	pool_destroy(pool);
 }
 
-static void waker_may_take(void **state)
+static void waker_may_take(void **)
 {
-	(void)state;
 	struct pool *pool = pool_create(1);
 	struct pool_buf *buf = pool_get(pool, false), *a = buf, *b = buf;
 	wakes = 0;
@@ -118,9 +113,8 @@ static unsigned resident_mib(const struct pool_buf *first, unsigned count)
 }
 
 /* What many large requests took is given back after them; a few buffers stay warm. */
-static void memory_after_a_burst(void **state)
+static void memory_after_a_burst(void **)
 {
-	(void)state;
 	struct pool_buf *bufs[200];
 	struct pool *pool = pool_create(256);
 	const unsigned depths[] = {POOL_WARM, 200, 10};
@@ -147,12 +141,11 @@ static void memory_after_a_burst(void **state)
 }
 
 /* Few large requests among many small ones, which end in any order. */
-static void large_ones_are_used_again(void **state)
+static void large_ones_are_used_again(void **)
 {
-	struct pool_buf *bufs[100] = {0};
+	struct pool_buf *bufs[100] = {};
 	struct pool *pool = pool_create(256);
 	struct pool_buf *first = pool_get_for(pool, 1, false); /* never all are free */
-	(void)state;
 	for (unsigned i = 0; i < 1000; i++) {
 		unsigned large = i % 4, small = 4 + i % 96;
 		pool_put(bufs[large]);

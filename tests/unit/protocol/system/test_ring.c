@@ -59,9 +59,8 @@ static struct ring *open_ring(void)
 
 /* More operations than the queue has entries: ring_sqe submits by itself, callbacks wait for
  * ring_run. */
-static void queue_overflow(void **state)
+static void queue_overflow(void **)
 {
-	(void)state;
 	struct ring *ring = open_ring();
 	struct probe p = {.op.done = on_done, .ring = ring, .stop_after = 100};
 	for (int i = 0; i < 100; i++) {
@@ -77,9 +76,8 @@ static void queue_overflow(void **state)
 	ring_close(ring);
 }
 
-static void cancel(void **state)
+static void cancel(void **)
 {
-	(void)state;
 	int fds[2];
 	struct ring *ring = open_ring();
 	struct probe p = {.op.done = on_done, .ring = ring, .stop_after = 1};
@@ -96,9 +94,8 @@ static void cancel(void **state)
 	ring_close(ring);
 }
 
-static void timers_in_order(void **state)
+static void timers_in_order(void **)
 {
-	(void)state;
 	int next = 0;
 	struct ring *ring = open_ring();
 	uint64_t now = vt_boottime_ns();
@@ -125,9 +122,8 @@ static void timers_in_order(void **state)
 	ring_close(ring);
 }
 
-static void step_has_a_limit(void **state)
+static void step_has_a_limit(void **)
 {
-	(void)state;
 	struct ring *ring = open_ring();
 	uint64_t start = vt_boottime_ns();
 	assert_int_equal(ring_step(ring, 0), 0);
@@ -138,9 +134,8 @@ static void step_has_a_limit(void **state)
 
 /* What is done at one moment comes in one round, so that the hooks answer it together. The timer's
  * interrupt comes on the processor that is to wake up, and so before it. */
-static void one_round(void **state)
+static void one_round(void **)
 {
-	(void)state;
 	struct ring *ring = open_ring();
 	struct probe p = {.op.done = on_done};
 	cpu_set_t here;
@@ -163,9 +158,8 @@ static void one_round(void **state)
 	ring_close(ring);
 }
 
-static void idle_hooks(void **state)
+static void idle_hooks(void **)
 {
-	(void)state;
 	int a = 0, b = 0;
 	struct ring *ring = open_ring();
 	ring_on_idle(ring, count_idle, &a);
@@ -181,12 +175,11 @@ static void idle_hooks(void **state)
 }
 
 /* Some kernels leave the flag set although there is nothing to take. */
-static void announced_in_vain(void **state)
+static void announced_in_vain(void **)
 {
 	struct probe p = {.op.done = on_done};
 	struct ring *ring = open_ring();
 	unsigned *flags = ((struct io_uring *)ring)->sq.kflags, rounds = 0;
-	(void)state;
 	for (int i = 0; i < 100; i++) { /* completions come soon: it looks out for the next one */
 		struct io_uring_sqe *sqe = ring_sqe(ring);
 		io_uring_prep_nop(sqe);

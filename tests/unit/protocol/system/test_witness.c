@@ -16,7 +16,7 @@
 static int parse(struct vt_witness_conf *c, const char *text, const char *want)
 {
 	struct vt_hostconf h;
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	int rc = vt_hostconf_parse(&h, text, "f", &fail);
 	*c = h.witness;
 	if (rc != 0 && !strstr(fail.text, want))
@@ -24,10 +24,9 @@ static int parse(struct vt_witness_conf *c, const char *text, const char *want)
 	return rc;
 }
 
-static void file_names_them(void **state)
+static void file_names_them(void **)
 {
 	struct vt_witness_conf c;
-	(void)state;
 	assert_int_equal(parse(&c, "", ""), 0);
 	assert_int_equal(c.count, 0);
 	assert_int_equal(parse(&c, "# ours\nwitness = ping:192.0.2.1  tcp:192.0.2.2:22\n", ""), 0);
@@ -47,7 +46,7 @@ static void file_names_them(void **state)
 	assert_int_equal(((struct sockaddr_in6 *)&c.witness[0].addr)->sin6_port, htons(443));
 }
 
-static void bad_files_are_refused(void **state)
+static void bad_files_are_refused(void **)
 {
 	static const struct {
 		const char *text, *says;
@@ -89,14 +88,13 @@ static void bad_files_are_refused(void **state)
 	     "too long"},
 	};
 	struct vt_witness_conf c;
-	(void)state;
 	for (size_t i = 0; i < sizeof bad / sizeof bad[0]; i++) {
 		assert_int_equal(parse(&c, bad[i].text, bad[i].says), -EINVAL);
 		assert_int_equal(c.count, 0);
 	}
 }
 
-static void ending_itself(void **state)
+static void ending_itself(void **)
 {
 	static const struct {
 		const char *text, *says;
@@ -114,8 +112,7 @@ static void ending_itself(void **state)
 	    {"# our host\rself_fence = yes\r", "f:1: control character 0x0d in the line"},
 	};
 	struct vt_hostconf h;
-	struct vt_fail why = {0};
-	(void)state;
+	struct vt_fail why = {};
 	assert_int_equal(vt_hostconf_parse(&h, "self_fence = yes\nwatchdog = /dev/watchdog0\n", "f",
 					   &why),
 			 0);
@@ -130,21 +127,19 @@ static void ending_itself(void **state)
 	}
 }
 
-static void missing_file_is_none(void **state)
+static void missing_file_is_none(void **)
 {
 	struct vt_hostconf h;
-	struct vt_fail fail = {0};
-	(void)state;
+	struct vt_fail fail = {};
 	assert_int_equal(vt_hostconf_load(&h, "/nowhere/vmtwind.conf", &fail), 0);
 	assert_int_equal(h.witness.count, 0);
 	assert_true(vt_hostconf_load(&h, "/", &fail) < 0);
 	assert_non_null(strstr(fail.text, "cannot read /"));
 }
 
-static void any_or_all(void **state)
+static void any_or_all(void **)
 {
 	struct vt_witness_conf c;
-	(void)state;
 	assert_int_equal(parse(&c, "witness = ping:192.0.2.1 ping:192.0.2.2", ""), 0);
 	assert_false(vt_witness_reached(&c, 0));
 	assert_false(vt_witness_reached(&c, 4)); /* nobody's bit */
@@ -156,7 +151,7 @@ static void any_or_all(void **state)
 	assert_false(vt_witness_reached(&c, 3));
 }
 
-static void lines_come_back(void **state)
+static void lines_come_back(void **)
 {
 	static const char *const bad[] = {"",
 					  "witness",
@@ -170,7 +165,6 @@ static void lines_come_back(void **state)
 					  "witness 99999999999999999999 2\n"};
 	struct vt_witness_report r = {.sent_ns = 1234567890123, .answered = 5}, back;
 	char line[VT_WITNESS_LINE_MAX];
-	(void)state;
 	size_t len = vt_witness_format(&r, line);
 	assert_int_equal(vt_witness_report_parse(&back, line, len), 0);
 	assert_true(back.sent_ns == r.sent_ns && back.answered == 5);
@@ -179,11 +173,10 @@ static void lines_come_back(void **state)
 	assert_int_equal(vt_witness_report_parse(&back, line, len - 1), -EBADMSG);
 }
 
-static void only_our_reply_counts(void **state)
+static void only_our_reply_counts(void **)
 {
 	uint8_t packet[20 + VT_ECHO_HEADER + 8] = {0x45};
 	uint64_t payload = 77;
-	(void)state;
 	memcpy(packet + 28, &payload, 8);
 	assert_true(vt_witness_echo_reply(packet, sizeof packet, false, true, 77));
 	assert_false(vt_witness_echo_reply(packet, sizeof packet, false, true, 78));
@@ -221,10 +214,9 @@ static int listener(struct vt_witness *w, int room)
 	return fd;
 }
 
-static void real_ones_answer(void **state)
+static void real_ones_answer(void **)
 {
 	struct vt_witness w[3];
-	(void)state;
 	int a = listener(&w[0], 4), b = listener(&w[1], -1);
 	w[2] = local(VT_WITNESS_PING, 0);
 	uint64_t before = vt_boottime_ns();
@@ -237,11 +229,10 @@ static void real_ones_answer(void **state)
 }
 
 /* Nobody takes what waits there: the next connection is not answered, and asking ends in time. */
-static void silence_ends_in_time(void **state)
+static void silence_ends_in_time(void **)
 {
 	struct vt_witness w;
 	int waiting[4];
-	(void)state;
 	int fd = listener(&w, 0);
 	for (int i = 0; i < 4; i++) {
 		waiting[i] = socket(AF_INET, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0);
@@ -257,11 +248,10 @@ static void silence_ends_in_time(void **state)
 	close(fd);
 }
 
-static void own_addresses_are_known(void **state)
+static void own_addresses_are_known(void **)
 {
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	struct vt_witness w[2] = {local(VT_WITNESS_PING, 0)};
-	(void)state;
 	/* of documentation (RFC 5737): nobody's */
 	assert_int_equal(vt_witness_parse(&w[1], "tcp:192.0.2.1:443", &fail), 0);
 	assert_int_equal(vt_probe_own(w, 2), 1);

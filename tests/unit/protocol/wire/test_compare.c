@@ -16,13 +16,12 @@ static const struct compare_entry file = {.name = "disk.raw",
 					  .target = 6};
 
 /* The layout is what the peer of another release sees. */
-static void layout(void **state)
+static void layout(void **)
 {
-	(void)state;
 	static const uint8_t expected[COMPARE_HEAD] = {1, 0,	0,    0,    0,	  0, 0,
 						       0, 0xfb, 0xff, 0xff, 0xff, 2, 1};
 	struct compare_msg in = {.token = 1, .error = -5, .value = 0x102}, out;
-	uint8_t bytes[COMPARE_HEAD + 3] = {0};
+	uint8_t bytes[COMPARE_HEAD + 3] = {};
 	struct vt_wbuf w;
 	vt_wbuf_init(&w, bytes, sizeof bytes);
 	compare_put_head(&w, &in);
@@ -44,9 +43,8 @@ static size_t encode(const struct compare_entry *e, uint8_t *out)
 	return w.len;
 }
 
-static void entries(void **state)
+static void entries(void **)
 {
-	(void)state;
 	uint8_t bytes[COMPARE_ENTRY_MAX];
 	struct compare_entry out, longest = file;
 	struct vt_rbuf r;
@@ -65,9 +63,8 @@ static void entries(void **state)
 }
 
 /* A name is looked up in the store: nothing may lead out of its directory. */
-static void bad_names(void **state)
+static void bad_names(void **)
 {
-	(void)state;
 	static const char *const names[] = {"", "..", "a/b", "/"};
 	uint8_t bytes[COMPARE_ENTRY_MAX];
 	struct compare_entry e = file;
@@ -82,9 +79,8 @@ static void bad_names(void **state)
 	assert_int_equal(compare_get_entry(&e, &r), 0);
 }
 
-static void differences(void **state)
+static void differences(void **)
 {
-	(void)state;
 	struct compare_entry e = file;
 	e.mode = S_IFREG | 0600;
 	e.gid = 8;

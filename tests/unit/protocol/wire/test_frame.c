@@ -19,10 +19,9 @@ static struct frame_header sample(uint32_t length)
 				     .offset = 1ull << 40};
 }
 
-static void round_trip(void **state)
+static void round_trip(void **)
 {
 	static const uint32_t lengths[] = {0, 1, 7, 4096, 4097, FRAME_PAYLOAD_MAX};
-	(void)state;
 	for (size_t i = 0; i < sizeof lengths / sizeof lengths[0]; i++) {
 		struct frame_header in = sample(lengths[i]), out;
 		uint8_t wire[FRAME_HEADER_SIZE];
@@ -39,9 +38,8 @@ static void round_trip(void **state)
 
 /* The layout is what the peer of another version sees: bytes are pinned, not only the round
  * trip. */
-static void layout(void **state)
+static void layout(void **)
 {
-	(void)state;
 	struct frame_header h = sample(0);
 	uint8_t wire[FRAME_HEADER_SIZE];
 	frame_encode(&h, NULL, wire);
@@ -57,9 +55,8 @@ static void layout(void **state)
 		assert_int_equal(wire[i], 0);
 }
 
-static void corrupt_any_header_bit(void **state)
+static void corrupt_any_header_bit(void **)
 {
-	(void)state;
 	struct frame_header h = sample(100), out;
 	uint8_t wire[FRAME_HEADER_SIZE];
 	for (unsigned bit = 0; bit < FRAME_HEADER_SIZE * 8; bit++) {
@@ -72,9 +69,8 @@ static void corrupt_any_header_bit(void **state)
 	}
 }
 
-static void corrupt_payload(void **state)
+static void corrupt_payload(void **)
 {
-	(void)state;
 	struct frame_header h = sample(4096), out;
 	uint8_t wire[FRAME_HEADER_SIZE];
 	frame_encode(&h, payload, wire);
@@ -87,9 +83,8 @@ static void corrupt_payload(void **state)
 }
 
 /* Where TLS covers the payload. */
-static void checksum_of_the_header(void **state)
+static void checksum_of_the_header(void **)
 {
-	(void)state;
 	struct frame_header h = sample(4096), out;
 	uint8_t wire[FRAME_HEADER_SIZE];
 	frame_encode(&h, NULL, wire);
@@ -103,9 +98,8 @@ static void checksum_of_the_header(void **state)
 	}
 }
 
-static void corrupt_type(void **state)
+static void corrupt_type(void **)
 {
-	(void)state;
 	static const uint8_t types[] = {0, FRAME_TYPES, 255};
 	struct frame_header h = sample(0), out;
 	uint8_t wire[FRAME_HEADER_SIZE];
@@ -116,9 +110,8 @@ static void corrupt_type(void **state)
 	}
 }
 
-static void corrupt_length(void **state)
+static void corrupt_length(void **)
 {
-	(void)state;
 	struct frame_header h = sample(0), out;
 	uint8_t wire[FRAME_HEADER_SIZE];
 	frame_encode(&h, NULL, wire);
@@ -131,9 +124,8 @@ static void corrupt_length(void **state)
 	assert_int_equal(frame_decode(&out, wire), -EBADMSG);
 }
 
-static void corrupt_reserved(void **state)
+static void corrupt_reserved(void **)
 {
-	(void)state;
 	struct frame_header h = sample(0), out;
 	uint8_t wire[FRAME_HEADER_SIZE];
 	for (int i = 40; i < FRAME_HEADER_SIZE; i++) {

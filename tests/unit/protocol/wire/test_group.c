@@ -51,9 +51,8 @@ static int encode_kind(enum group_kind kind)
 	return group_encode(&in, packet);
 }
 
-static void every_kind_survives(void **state)
+static void every_kind_survives(void **)
 {
-	(void)state;
 	for (enum group_kind kind = GROUP_UNIT_MESSAGE; kind <= GROUP_ENDING; kind++) {
 		int len = encode_kind(kind);
 		assert_true(len > 0);
@@ -75,9 +74,8 @@ static void every_kind_survives(void **state)
 	assert_memory_equal(out.u.message.payload, "hello", 5);
 }
 
-static void largest_message_fits(void **state)
+static void largest_message_fits(void **)
 {
-	(void)state;
 	encode_kind(GROUP_UNIT_MESSAGE);
 	memset(in.unit, 'a', VT_UNIT_NAME_MAX);
 	in.u.message.len = WMSG_PAYLOAD_MAX;
@@ -88,19 +86,17 @@ static void largest_message_fits(void **state)
 	assert_int_equal(group_encode(&in, packet), -EMSGSIZE);
 }
 
-static void large_status_is_refused(void **state)
+static void large_status_is_refused(void **)
 {
 	static char value[GROUP_STATUS_MAX];
-	(void)state;
 	encode_kind(GROUP_STATUS);
 	memset(value, 'x', sizeof value - 1);
 	vt_kv_add(&in.u.status, "text", "%s", value);
 	assert_int_equal(group_encode(&in, packet), -EMSGSIZE);
 }
 
-static void corrupt_cut_short(void **state)
+static void corrupt_cut_short(void **)
 {
-	(void)state;
 	for (enum group_kind kind = GROUP_UNIT_MESSAGE; kind <= GROUP_ENDING; kind++) {
 		int len = encode_kind(kind);
 		for (int cut = 0; cut < len; cut++)
@@ -108,9 +104,8 @@ static void corrupt_cut_short(void **state)
 	}
 }
 
-static void corrupt_trailing_byte(void **state)
+static void corrupt_trailing_byte(void **)
 {
-	(void)state;
 	for (enum group_kind kind = GROUP_UNIT_MESSAGE; kind <= GROUP_ENDING; kind++) {
 		int len = encode_kind(kind);
 		packet[len] = 0;
@@ -118,9 +113,8 @@ static void corrupt_trailing_byte(void **state)
 	}
 }
 
-static void corrupt_kind(void **state)
+static void corrupt_kind(void **)
 {
-	(void)state;
 	int len = encode_kind(GROUP_UNIT_DOWN);
 	packet[1] = 0;
 	assert_int_equal(group_decode(&out, packet, (size_t)len), -EBADMSG);
@@ -128,9 +122,8 @@ static void corrupt_kind(void **state)
 	assert_int_equal(group_decode(&out, packet, (size_t)len), -EBADMSG);
 }
 
-static void other_version_is_told_apart(void **state)
+static void other_version_is_told_apart(void **)
 {
-	(void)state;
 	int len = encode_kind(GROUP_UNIT_DOWN);
 	packet[0] = GROUP_VERSION + 1;
 	assert_int_equal(group_decode(&out, packet, (size_t)len), -EPROTONOSUPPORT);
@@ -138,9 +131,8 @@ static void other_version_is_told_apart(void **state)
 	assert_int_equal(group_decode(&out, packet, (size_t)len), -EBADMSG);
 }
 
-static void corrupt_unit_name(void **state)
+static void corrupt_unit_name(void **)
 {
-	(void)state;
 	int len = encode_kind(GROUP_UNIT_DOWN);
 	packet[4] = '/';
 	assert_int_equal(group_decode(&out, packet, (size_t)len), -EBADMSG);
@@ -148,18 +140,16 @@ static void corrupt_unit_name(void **state)
 	assert_int_equal(group_decode(&out, packet, (size_t)len), -EBADMSG);
 }
 
-static void corrupt_payload_length(void **state)
+static void corrupt_payload_length(void **)
 {
-	(void)state;
 	int len = encode_kind(GROUP_UNIT_MESSAGE);
 	/* version, kind, u16 length, "vm1", then the payload's length */
 	memset(packet + 7, 0xff, 4);
 	assert_int_equal(group_decode(&out, packet, (size_t)len), -EBADMSG);
 }
 
-static void corrupt_status_pairs(void **state)
+static void corrupt_status_pairs(void **)
 {
-	(void)state;
 	int len = encode_kind(GROUP_STATUS);
 	packet[len - 1] = 'x'; /* the value's end */
 	assert_int_equal(group_decode(&out, packet, (size_t)len), -EBADMSG);

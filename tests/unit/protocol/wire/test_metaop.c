@@ -28,9 +28,8 @@ static size_t encode(const struct metaop_op *op)
 	return w.len;
 }
 
-static void round_trip(void **state)
+static void round_trip(void **)
 {
-	(void)state;
 	struct metaop_op in = rename_op(), out;
 	assert_int_equal(metaop_get_op(&out, wire, encode(&in)), 0);
 	assert_int_equal(out.kind, METAOP_RENAME);
@@ -42,9 +41,8 @@ static void round_trip(void **state)
 	assert_string_equal(out.target, "");
 }
 
-static void largest_op_fits(void **state)
+static void largest_op_fits(void **)
 {
-	(void)state;
 	static uint8_t value[METAOP_VALUE_MAX];
 	char name[METAOP_NAME_MAX + 1];
 	memset(name, 'n', METAOP_NAME_MAX);
@@ -60,9 +58,8 @@ static void largest_op_fits(void **state)
 	assert_string_equal(out.name, name);
 }
 
-static void corrupt_lengths(void **state)
+static void corrupt_lengths(void **)
 {
-	(void)state;
 	struct metaop_op in = rename_op(), out;
 	size_t len = encode(&in);
 	for (size_t cut = 0; cut < len; cut++)
@@ -77,9 +74,8 @@ static void refused(struct metaop_op op)
 }
 
 /* Names decide which file of the host is touched: none may lead out of the store. */
-static void corrupt_names(void **state)
+static void corrupt_names(void **)
 {
-	(void)state;
 	static const char *const bad[] = {"", ".", "..", "a/b", "/", "../x"};
 	for (size_t i = 0; i < sizeof bad / sizeof bad[0]; i++) {
 		struct metaop_op op = rename_op();
@@ -97,9 +93,8 @@ static void corrupt_names(void **state)
 	}
 }
 
-static void corrupt_fields(void **state)
+static void corrupt_fields(void **)
 {
-	(void)state;
 	struct metaop_op op = rename_op();
 	op.kind = 0;
 	refused(op);
@@ -127,9 +122,8 @@ static void corrupt_fields(void **state)
 	refused(op);
 }
 
-static void corrupt_any_byte(void **state)
+static void corrupt_any_byte(void **)
 {
-	(void)state;
 	struct metaop_op in = rename_op(), out;
 	size_t len = encode(&in);
 	for (size_t i = 0; i < len; i++) {
@@ -174,9 +168,8 @@ static int decode_entry(struct metaop_entry *out, size_t len)
 	return rc == 0 && !vt_rbuf_done(&r) ? -EBADMSG : rc;
 }
 
-static void entry_round_trip(void **state)
+static void entry_round_trip(void **)
 {
-	(void)state;
 	struct metaop_entry in = entry(), out;
 	assert_int_equal(decode_entry(&out, encode_entry(&in)), 0);
 	assert_true(out.file == 5 && out.parent == 1 && out.size == 77 && !out.link);
@@ -192,9 +185,8 @@ static void entry_round_trip(void **state)
 	assert_memory_equal(x.value, "val", 3);
 }
 
-static void corrupt_entries(void **state)
+static void corrupt_entries(void **)
 {
-	(void)state;
 	struct metaop_entry in = entry(), out;
 	size_t len = encode_entry(&in);
 	for (size_t cut = 0; cut < len; cut++)

@@ -18,9 +18,8 @@ static size_t encode(uint8_t *payload, size_t room)
 	return w.len;
 }
 
-static void covers_a_name_and_all_below_it(void **state)
+static void covers_a_name_and_all_below_it(void **)
 {
-	(void)state;
 	uint8_t payload[32];
 	struct removals list;
 	assert_int_equal(removals_decode(&list, payload, encode(payload, sizeof payload)), 0);
@@ -34,9 +33,8 @@ static void covers_a_name_and_all_below_it(void **state)
 	assert_false(removals_cover(&list, REMOVAL_GONE, "tpm/old"));
 }
 
-static void a_torn_entry_covers_nothing(void **state)
+static void a_torn_entry_covers_nothing(void **)
 {
-	(void)state;
 	uint8_t payload[32];
 	struct removals list;
 	assert_int_equal(removals_decode(&list, payload, encode(payload, sizeof payload) - 1), 0);
@@ -47,9 +45,8 @@ static void a_torn_entry_covers_nothing(void **state)
 }
 
 /* The same frame carries lists of renames. */
-static void is_no_rename(void **state)
+static void is_no_rename(void **)
 {
-	(void)state;
 	uint8_t payload[32];
 	struct rename_note note;
 	struct vt_rbuf r;

@@ -60,10 +60,9 @@ static enum vm_course move(const struct scene *s, uint64_t *took_s)
 	return course;
 }
 
-static void a_guest_that_comes_to_rest_arrives_however_slow_the_link(void **state)
+static void a_guest_that_comes_to_rest_arrives_however_slow_the_link(void **)
 {
 	uint64_t took_s;
-	(void)state;
 	for (int timer = 0; timer < 2; timer++) {
 		struct scene s = {64 * GIB, 60 * GIB, 110 * MIB, GIB, 300, timer};
 		assert_int_equal(move(&s, &took_s), VM_GOES_ON);
@@ -73,20 +72,18 @@ static void a_guest_that_comes_to_rest_arrives_however_slow_the_link(void **stat
 	}
 }
 
-static void slowing_it_down_gets_its_time(void **state)
+static void slowing_it_down_gets_its_time(void **)
 {
 	uint64_t took_s;
-	(void)state;
 	for (int timer = 0; timer < 2; timer++) {
 		const struct scene s = {64 * GIB, 8 * GIB, 110 * MIB, 4 * GIB, UINT64_MAX, timer};
 		assert_int_equal(move(&s, &took_s), VM_GOES_ON);
 	}
 }
 
-static void one_that_never_converges_is_given_up(void **state)
+static void one_that_never_converges_is_given_up(void **)
 {
 	uint64_t took_s;
-	(void)state;
 	for (int timer = 0; timer < 2; timer++) {
 		struct scene s = {64 * GIB, 8 * GIB, 110 * MIB, 20 * GIB, UINT64_MAX, timer};
 		assert_int_equal(move(&s, &took_s), VM_DIVERGES);
@@ -104,14 +101,13 @@ static enum vm_course after_two_looks(struct vm_progress *p, const struct vm_fig
 	return vm_progress_judge(p, f, ms + STEP_MS);
 }
 
-static void the_start_has_more_time_than_a_stall(void **state)
+static void the_start_has_more_time_than_a_stall(void **)
 {
 	struct vm_progress p;
 	const struct vm_figures f = {.total = 256 * GIB,
 				     .left = 255 * GIB,
 				     .sent = GIB,
 				     .round = 1};
-	(void)state;
 	vm_progress_begin(&p, GIB, 0);
 	assert_int_equal(after_two_looks(&p, NULL, 60000), VM_GOES_ON);
 	assert_int_equal(after_two_looks(&p, NULL, 140000), VM_NOT_BEGUN);

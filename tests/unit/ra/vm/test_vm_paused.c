@@ -30,47 +30,40 @@ static struct vm vm = {.run = &run, .note = &note, .domain = "vm1", .uri = "qemu
 
 /* ---- libvirt --------------------------------------------------------------------------------- */
 
-int virDomainGetState(virDomainPtr d, int *state, int *reason, unsigned flags)
+int virDomainGetState([[maybe_unused]] virDomainPtr d, int *state, int *reason,
+		      [[maybe_unused]] unsigned flags)
 {
-	(void)d;
-	(void)flags;
 	*state = dom.state;
 	if (reason)
 		*reason = dom.reason;
 	return 0;
 }
 
-virDomainPtr virDomainLookupByName(virConnectPtr conn, const char *name)
+virDomainPtr virDomainLookupByName([[maybe_unused]] virConnectPtr conn, const char *name)
 {
-	(void)conn;
 	return strcmp(name, "vm1") == 0 ? (virDomainPtr)&dom : NULL;
 }
 
-int virDomainRef(virDomainPtr d)
+int virDomainRef([[maybe_unused]] virDomainPtr d)
 {
-	(void)d;
 	return 0;
 }
 
-int virDomainFree(virDomainPtr d)
+int virDomainFree([[maybe_unused]] virDomainPtr d)
 {
-	(void)d;
 	return 0;
 }
 
-int virDomainResume(virDomainPtr d)
+int virDomainResume([[maybe_unused]] virDomainPtr d)
 {
-	(void)d;
 	dom.resumed++;
 	if (dom.state == VIR_DOMAIN_PAUSED && !dom.persists)
 		dom.state = VIR_DOMAIN_RUNNING;
 	return 0;
 }
 
-int virDomainPMWakeup(virDomainPtr d, unsigned flags)
+int virDomainPMWakeup([[maybe_unused]] virDomainPtr d, [[maybe_unused]] unsigned flags)
 {
-	(void)d;
-	(void)flags;
 	dom.woken++;
 	dom.state = VIR_DOMAIN_RUNNING;
 	return 0;
@@ -154,9 +147,8 @@ static void held_for_minutes_is_paused(void **state)
 	assert_int_equal(look(), VM_IN_JOB);
 }
 
-static void it_is_resumed_or_woken(void **state)
+static void it_is_resumed_or_woken(void **)
 {
-	(void)state;
 	pause_for(VIR_DOMAIN_PAUSED_USER);
 	assert_int_equal(wake(), VM_RUNNING);
 	assert_int_equal(dom.resumed, 1);
@@ -168,9 +160,8 @@ static void it_is_resumed_or_woken(void **state)
 	assert_int_equal(dom.woken, 1);
 }
 
-static void an_io_error_that_persists_does(void **state)
+static void an_io_error_that_persists_does(void **)
 {
-	(void)state;
 	pause_for(VIR_DOMAIN_PAUSED_IOERROR);
 	assert_true(vm_has_io_error((virDomainPtr)&dom));
 	dom.persists = true;

@@ -26,9 +26,8 @@ static enum ocf_code receive(pid_t child)
 	return vm_run_receive(&run);
 }
 
-static void it_succeeds_only_with_a_child(void **state)
+static void it_succeeds_only_with_a_child(void **)
 {
-	(void)state;
 	assert_int_equal(receive(4711), OCF_SUCCESS);
 	assert_int_equal(receive(-1), OCF_ERR_GENERIC);
 }

@@ -18,18 +18,16 @@ static enum ocf_code refused(int err, const char *unclear_disk)
 	return vm_refuse(&vm, &(struct records){.unclear.target = unclear_disk}, &why);
 }
 
-static void a_host_that_can_not_read_is_alone_with_it(void **state)
+static void a_host_that_can_not_read_is_alone_with_it(void **)
 {
 	static const int errors[] = {EIO,    ENOTCONN,	ENOMEM, EACCES,
 				     ESTALE, ETIMEDOUT, EMFILE, ENOENT};
-	(void)state;
 	for (size_t i = 0; i < sizeof errors / sizeof errors[0]; i++)
 		assert_int_equal(refused(errors[i], NULL), OCF_ERR_GENERIC);
 }
 
-static void images_and_definition_are_those_of_both(void **state)
+static void images_and_definition_are_those_of_both(void **)
 {
-	(void)state;
 	assert_int_equal(refused(EUCLEAN, "vda"), OCF_ERR_CONFIGURED);
 	assert_int_equal(refused(E2BIG, NULL), OCF_ERR_CONFIGURED);
 	assert_int_equal(refused(EINVAL, NULL), OCF_ERR_CONFIGURED);

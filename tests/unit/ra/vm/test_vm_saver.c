@@ -36,9 +36,8 @@ static pid_t qemu;
  * --------------------------------------------------------------------
  */
 
-void vm_follow(struct vm *v, virDomainPtr dom, int limit_ms)
+void vm_follow(struct vm *v, [[maybe_unused]] virDomainPtr dom, int limit_ms)
 {
-	(void)dom;
 	int turn = vm_saver_lock(v, limit_ms);
 	fprintf(stderr, "followed\n");
 	followed->by = getpid();
@@ -47,9 +46,8 @@ void vm_follow(struct vm *v, virDomainPtr dom, int limit_ms)
 	vm_saver_start(v);
 }
 
-bool vm_has_unfinished_move(const struct vm *v)
+bool vm_has_unfinished_move(const struct vm *)
 {
-	(void)v;
 	return false;
 }
 
@@ -86,15 +84,13 @@ pid_t qemu_proc_find(const char *domain)
 	return strcmp(domain, "vm1") == 0 && access(path, F_OK) == 0 ? qemu : 0;
 }
 
-int vm_connect(struct vm *v, struct vt_fail *fail)
+int vm_connect(struct vm *, struct vt_fail *fail)
 {
-	(void)v;
 	return fail->code;
 }
 
-virDomainPtr virDomainLookupByName(virConnectPtr conn, const char *name)
+virDomainPtr virDomainLookupByName([[maybe_unused]] virConnectPtr conn, const char *name)
 {
-	(void)conn;
 	return (virDomainPtr)(uintptr_t)name;
 }
 

@@ -5,9 +5,8 @@
 
 #include "ra/vm/domain_states.h"
 
-static void each_state_and_reason_has_its_row(void **state)
+static void each_state_and_reason_has_its_row(void **)
 {
-	(void)state;
 	for (int known = 0; known < VIR_DOMAIN_LAST; known++)
 		assert_int_equal(vm_domain_state(known, 0)->state, known);
 	for (int reason = 0; reason < VIR_DOMAIN_PAUSED_LAST; reason++)
@@ -16,9 +15,8 @@ static void each_state_and_reason_has_its_row(void **state)
 		assert_int_equal(vm_domain_state(VIR_DOMAIN_SHUTOFF, reason)->reason, reason);
 }
 
-static void only_a_persons_act_is_excused(void **state)
+static void only_a_persons_act_is_excused(void **)
 {
-	(void)state;
 	assert_true(
 	    vm_domain_state(VIR_DOMAIN_SHUTOFF, VIR_DOMAIN_SHUTOFF_FROM_SNAPSHOT)->by_person);
 	assert_false(vm_domain_state(VIR_DOMAIN_SHUTOFF, VIR_DOMAIN_SHUTOFF_CRASHED)->by_person);

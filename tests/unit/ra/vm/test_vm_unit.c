@@ -11,9 +11,8 @@ static void expect(const char *text, const char *domain, const char *directory)
 	assert_string_equal(u.directory, directory);
 }
 
-static void errors_in_other_lines_do_not_matter(void **state)
+static void errors_in_other_lines_do_not_matter(void **)
 {
-	(void)state;
 	expect("start_afer = dc\ndirectory = /a b\nnonsense\n=\ndomain = web # the shop\n", "web",
 	       "/a b");
 	expect("prefer = one\nprefer = two\nhosts =\ndirectory = /a", "", "/a");
@@ -21,16 +20,14 @@ static void errors_in_other_lines_do_not_matter(void **state)
 	expect("", "", "");
 }
 
-static void a_mistyped_key_is_known_again(void **state)
+static void a_mistyped_key_is_known_again(void **)
 {
-	(void)state;
 	expect("domian = web\ndirectroy = /a\n", "web", "/a");
 	expect("drbd_device = /dev/drbd0\nstore = /a\ndrbd_disk = /dev/sda\nmode = sync\n", "", "");
 }
 
-static void what_can_not_be_is_passed_over(void **state)
+static void what_can_not_be_is_passed_over(void **)
 {
-	(void)state;
 	expect("directory = a\ndomain = a/b\ndirectory = /b\ndomain = web\n", "web", "/b");
 	expect("directory = /a\ndirectory = /b\n", "", "/a");
 }

@@ -37,11 +37,10 @@ static void has_secrets(const struct def_vm *def, const char *expected)
 	assert_string_equal(all, expected);
 }
 
-static void of_virt_install(void **state)
+static void of_virt_install(void **)
 {
 	DEF_AUTO struct def_vm def = sample("virt-install");
 	const struct def_disk *own = def_disk(&def, "vda"), *shared = def_disk(&def, "vdb");
-	(void)state;
 	assert_true(def.valid && !def.live && def.efi && def.tpm.emulated && !def.tpm.old);
 	assert_true(def.has_agent && !def.agent_connected);
 	assert_int_equal(def.memory_kib, 4 << 20);
@@ -55,10 +54,9 @@ static void of_virt_install(void **state)
 			  "22222222;");
 }
 
-static void of_virt_manager(void **state)
+static void of_virt_manager(void **)
 {
 	DEF_AUTO struct def_vm def = sample("virt-manager");
-	(void)state;
 	assert_true(def_disk(&def, "sda")->lasting && def_disk(&def, "sdb")->optional);
 	assert_string_equal(def.disks->bus, "sata");
 	assert_string_equal(def.disks->image.format, "qcow2");
@@ -68,10 +66,9 @@ static void of_virt_manager(void **state)
 }
 
 /* Its drives are not marked read-only, and its NVRAM has no path yet. */
-static void of_virt_v2v(void **state)
+static void of_virt_v2v(void **)
 {
 	DEF_AUTO struct def_vm def = sample("virt-v2v");
-	(void)state;
 	assert_string_equal(def.disks->image.pool, "default");
 	assert_string_equal(def.disks->image.name, "erp-sda");
 	assert_false(def_disk(&def, "sdb")->written || def_disk(&def, "fda")->written);
@@ -80,7 +77,7 @@ static void of_virt_v2v(void **state)
 	assert_string_equal(need(&def, DEF_BRIDGE), "VM Network");
 }
 
-static void which_disks_the_guest_writes(void **state)
+static void which_disks_the_guest_writes(void **)
 {
 	static const struct {
 		const char *xml;
@@ -92,7 +89,6 @@ static void which_disks_the_guest_writes(void **state)
 	    {"<disk><shareable/></disk>", true, false, false},
 	    {"<disk><readonly/></disk>", false, false, false},
 	};
-	(void)state;
 	for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
 		DEF_AUTO struct def_vm def = with(cases[i].xml);
 		const struct def_disk *d = def.disks;
@@ -102,22 +98,20 @@ static void which_disks_the_guest_writes(void **state)
 	}
 }
 
-static void secrets_of_lower_layers(void **state)
+static void secrets_of_lower_layers(void **)
 {
 	DEF_AUTO struct def_vm def = with("<disk><backingStore><backingStore><source><auth><secret "
 					  "uuid='a'/></auth><encryption><secret "
 					  "usage='/b'/></encryption></source></backingStore></"
 					  "backingStore><target dev='vda'/></disk>");
-	(void)state;
 	assert_true(def.disks->encrypted && !def.disks->image.encrypted);
 	has_secrets(&def, "disk vda: password a;disk vda: key for /b;");
 }
 
-static void other_texts_are_empty(void **state)
+static void other_texts_are_empty(void **)
 {
 	static const char *const texts[] = {NULL, "", "<domain",
 					    "<a><domain><name>b</name></domain></a>"};
-	(void)state;
 	for (size_t i = 0; i < sizeof texts / sizeof texts[0]; i++) {
 		DEF_AUTO struct def_vm def = def_read(texts[i]);
 		assert_false(def.valid || def.disks || def.name[0] || def.tpm.state[0]);

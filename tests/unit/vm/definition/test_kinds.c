@@ -99,9 +99,8 @@ static void walk(const xmlNode *pattern, const char *place, const char *attribut
 	}
 }
 
-static void the_table_has_all_of_the_schema(void **state)
+static void the_table_has_all_of_the_schema(void **)
 {
-	(void)state;
 	load("domain.rng");
 	follow("domain", "", NULL);
 	for (unsigned i = 0; i < schema.files; i++)
@@ -119,10 +118,9 @@ static void the_table_has_all_of_the_schema(void **state)
 	     name; name = strtok_r(NULL, " ", &rest_))
 /* NOLINTEND(bugprone-macro-parentheses) */
 
-static void each_kind_has_one_row_and_a_reason(void **state)
+static void each_kind_has_one_row_and_a_reason(void **)
 {
-	unsigned count[DEF_VERDICTS] = {0};
-	(void)state;
+	unsigned count[DEF_VERDICTS] = {};
 	for (const struct def_kind *kind = def_kinds; kind->place; kind++) {
 		assert_true(kind->reason[0]);
 		EACH_NAME(name, kind)
@@ -155,10 +153,8 @@ static const char *const examples[][2] = {
      "<domain><devices><interface type='bridge'><virtualport@/></interface></devices></domain>"},
 };
 
-static bool has_no_devices(void *ctx, const char *network)
+static bool has_no_devices(void *, [[maybe_unused]] const char *network)
 {
-	(void)ctx;
-	(void)network;
 	return false;
 }
 
@@ -212,9 +208,8 @@ static void expect_in_copy(const char *example, const struct def_kind *kind, con
 	xmlFreeDoc(doc);
 }
 
-static void what_is_called_tried_is_in_the_copy(void **state)
+static void what_is_called_tried_is_in_the_copy(void **)
 {
-	(void)state;
 	for (const struct def_kind *kind = def_kinds; kind->place; kind++) {
 		unsigned tried = 0;
 		if (kind->verdict != DEF_TRIED || kind->inside)
@@ -250,9 +245,8 @@ static void expect_doubts(const char *outside, const char *devices, const char *
 	assert_string_equal(found, names);
 }
 
-static void what_is_unknown_is_a_doubt(void **state)
+static void what_is_unknown_is_a_doubt(void **)
 {
-	(void)state;
 	expect_doubts("<teleport/><x:y xmlns:x='urn:x'/>", "<ansible/>",
 		      "teleport other:y ansible");
 	expect_doubts("", "<disk type='tape'><source><moon/></source></disk>",
@@ -266,9 +260,8 @@ static void what_is_unknown_is_a_doubt(void **state)
 		      "<video><model type='new'/></video>", "");
 }
 
-static void what_nothing_can_judge_is_a_doubt(void **state)
+static void what_nothing_can_judge_is_a_doubt(void **)
 {
-	(void)state;
 	expect_doubts("", "<hostdev mode='subsystem' type='scsi'/>", "hostdev/@type=scsi");
 	expect_doubts("", "<serial type='tcp'><source mode='connect' host='a'/></serial>",
 		      "serial/@type=tcp");
@@ -281,9 +274,8 @@ static void what_nothing_can_judge_is_a_doubt(void **state)
 		      "", "qemu:commandline/-drive");
 }
 
-static void a_person_settles_only_the_doubts_that_are_named(void **state)
+static void a_person_settles_only_the_doubts_that_are_named(void **)
 {
-	(void)state;
 	expect_doubts("<metadata><v:tried xmlns:v='" DEF_TRIED_URI
 		      "'>audio/@type=alsa</v:tried></metadata>",
 		      "<audio type='alsa'/><audio type='jack'/>", "audio/@type=jack");

@@ -32,18 +32,16 @@ static unsigned tune(const char *threads, const char *devices)
 	return count;
 }
 
-static void each_virtio_disk_gets_a_thread(void **state)
+static void each_virtio_disk_gets_a_thread(void **)
 {
-	(void)state;
 	assert_int_equal(tune("", DISK("virtio", "", "") DISK("virtio", "", "")), 2);
 	assert_non_null(strstr(tuned, "io=\"native\" iothread=\"1\""));
 	assert_non_null(strstr(tuned, "io=\"native\" iothread=\"2\""));
 	assert_non_null(strstr(tuned, "<iothreads>2<"));
 }
 
-static void scsi_disks_share_that_of_their_controller(void **state)
+static void scsi_disks_share_that_of_their_controller(void **)
 {
-	(void)state;
 	assert_int_equal(tune("", DISK("scsi", "", ON("1")) DISK("scsi", "", ON("1"))
 				      DISK("scsi", "", ON("0")) CONTROLLER("0", "lsilogic")
 					  CONTROLLER("1", "virtio-scsi")),
@@ -52,9 +50,8 @@ static void scsi_disks_share_that_of_their_controller(void **state)
 	assert_non_null(strstr(tuned, "<iothreads>1<"));
 }
 
-static void the_administrators_settings_stay(void **state)
+static void the_administrators_settings_stay(void **)
 {
-	(void)state;
 	assert_int_equal(tune("",
 			      DISK("virtio", "io='threads'", "") DISK("virtio", "io='native'", "")),
 			 0);
@@ -69,7 +66,7 @@ static void the_administrators_settings_stay(void **state)
 	assert_non_null(strstr(tuned, "<iothread id=\"7\"/><iothread id=\"8\"/>"));
 }
 
-static void native_is_never_set_without_a_thread(void **state)
+static void native_is_never_set_without_a_thread(void **)
 {
 	static const char *const others[] = {
 	    DISK("sata", "", ON("0")) CONTROLLER("0", "virtio-scsi"),
@@ -83,7 +80,6 @@ static void native_is_never_set_without_a_thread(void **state)
 		CONTROLLER("0", "virtio-scsi"),
 	    "<disk><driver cache='writeback'/><target bus='virtio'/></disk>",
 	};
-	(void)state;
 	for (size_t i = 0; i < sizeof others / sizeof others[0]; i++) {
 		assert_int_equal(tune("", others[i]), 0);
 		assert_null(strstr(tuned, "native"));

@@ -34,17 +34,15 @@ static void stays(const char *xml)
 	becomes(xml, xml);
 }
 
-static void what_a_newer_libvirt_adds_is_left_out(void **state)
+static void what_a_newer_libvirt_adds_is_left_out(void **)
 {
-	(void)state;
 	becomes(NEWER, OLDER);
 	becomes("<domainsnapshot>\n" NEWER NEWER "</domainsnapshot>\n",
 		"<domainsnapshot>\n" OLDER OLDER "</domainsnapshot>\n");
 }
 
-static void what_the_user_chose_stays(void **state)
+static void what_the_user_chose_stays(void **)
 {
-	(void)state;
 	stays(OLDER);
 	stays("");
 	/* Without its request this VM would boot with a BIOS. */
@@ -54,11 +52,10 @@ static void what_the_user_chose_stays(void **state)
 	stays("<domain>\n  <metadata>\n" NEWER "  </metadata>\n</domain>\n");
 }
 
-static void both_forms_are_the_same_definition(void **state)
+static void both_forms_are_the_same_definition(void **)
 {
 	struct vm_saved saved = {.host = "host1"}, found;
 	char as_before[2048];
-	(void)state;
 	snprintf(as_before, sizeof as_before,
 		 NEWER "<!-- Saved by vmtwin on host1 (%016" PRIx64 ").\n-->\n",
 		 vm_saved_sum(NEWER));

@@ -71,9 +71,8 @@ static void base_is_repaired(void)
 				  "qemu-io -r -c 'read -q -P 1 0 1M' unit/top"));
 }
 
-static void only_what_qemu_reads_is_dirty(void **state)
+static void only_what_qemu_reads_is_dirty(void **)
 {
-	(void)state;
 	crash("unit/base", "");
 	assert_int_equal(vm_dirt_of(lowest(ON_OVERLAY), false), VM_DIRTY);
 	assert_int_equal(vm_dirt_of(lowest(ON_OVERLAY), true), VM_CLEAN);
@@ -84,9 +83,8 @@ static void only_what_qemu_reads_is_dirty(void **state)
 	assert_int_equal(vm_dirt_of(lowest(raw), false), VM_CLEAN);
 }
 
-static void a_repair_keeps_data_time_and_permissions(void **state)
+static void a_repair_keeps_data_time_and_permissions(void **)
 {
-	(void)state;
 	crash("unit/base", "");
 	assert_false(scratch_holds("qemu-img check -q unit/base 2>log"));
 	assert_int_equal(repair(ON_OVERLAY), 1);
@@ -94,9 +92,8 @@ static void a_repair_keeps_data_time_and_permissions(void **state)
 	assert_int_equal(repair(ON_OVERLAY), 0);
 }
 
-static void other_files_are_never_touched(void **state)
+static void other_files_are_never_touched(void **)
 {
-	(void)state;
 	const char *remember = "cksum out/*; stat -c '%a %y %z' out/*";
 	static const char *const base[][2] = {{"out/base", ""},
 					      {"unit/base", ",data_file=@/out/data"}};
@@ -114,9 +111,8 @@ static void other_files_are_never_touched(void **state)
 }
 
 /* qemu-img opens an encrypted image only with its key. */
-static void the_advice_for_an_encrypted_image_has_its_key(void **state)
+static void the_advice_for_an_encrypted_image_has_its_key(void **)
 {
-	(void)state;
 	char advice[VM_DIRTY_ADVICE];
 	assert_true(scratch_holds(
 	    "rm -f unit/*; s='--object secret,id=key,data=x'; $c $s -o lazy_refcounts=on,"
@@ -131,9 +127,8 @@ static void the_advice_for_an_encrypted_image_has_its_key(void **state)
 	assert_non_null(strstr(advice, "key-secret"));
 }
 
-static void without_time_it_stays_read_only(void **state)
+static void without_time_it_stays_read_only(void **)
 {
-	(void)state;
 	crash("unit/base", "");
 	assert_int_equal(vm_dirty_repair(lowest(ON_OVERLAY), 0, &why), -ETIMEDOUT);
 	base_has(0440, stat);
@@ -144,9 +139,8 @@ static void without_time_it_stays_read_only(void **state)
 }
 
 /* QEMU has cleared the mark by then, and the image has a new time. */
-static void an_interrupted_repair_is_finished(void **state)
+static void an_interrupted_repair_is_finished(void **)
 {
-	(void)state;
 	crash("unit/base", "");
 	int fd = open(expand("@/unit/base"), O_RDONLY);
 	assert_int_equal(vm_seal(fd), 0);
@@ -161,9 +155,8 @@ static void an_interrupted_repair_is_finished(void **state)
 }
 
 /* As after a revert. */
-static void the_guest_gets_a_sealed_image_back(void **state)
+static void the_guest_gets_a_sealed_image_back(void **)
 {
-	(void)state;
 	crash("unit/base", "");
 	assert_int_equal(vm_dirty_guard(lowest(ON_OVERLAY), VM_DIRTY, &why), 0);
 	base_has(0440, stat);
@@ -172,9 +165,8 @@ static void the_guest_gets_a_sealed_image_back(void **state)
 }
 
 /* The L1 table points into the middle of a cluster. */
-static void damage_is_not_called_repaired(void **state)
+static void damage_is_not_called_repaired(void **)
 {
-	(void)state;
 	crash("unit/base", "");
 	assert_true(scratch_holds("printf '\\2' | dd of=unit/base bs=1 seek=$((0x30006)) "
 				  "conv=notrunc status=none"));
@@ -184,9 +176,8 @@ static void damage_is_not_called_repaired(void **state)
 	}
 }
 
-static int make_folders(void **state)
+static int make_folders(void **)
 {
-	(void)state;
 	scratch_make("mkdir unit out");
 	return 0;
 }

@@ -12,9 +12,8 @@
 
 static struct vm_states had;
 
-static int make(void **state)
+static int make(void **)
 {
-	(void)state;
 	scratch_make("mkdir -p unit point/spare; $c unit/gone 1M; cd point; $c whole 1M;"
 		     "$c -F qcow2 -b @/unit/gone middle; $c -F qcow2 -b middle top;"
 		     "$c -o data_file=@/unit/data split 1M; echo a >spare/spared; : >empty");
@@ -33,9 +32,8 @@ static void lacks(const char *xml, const char *expected)
 	assert_string_equal(all, expand(expected));
 }
 
-static void each_layer_counts(void **state)
+static void each_layer_counts(void **)
 {
-	(void)state;
 	lacks(DISK("", "file='@/unit/whole'", ""), "");
 	lacks(DISK("", "file='@/unit/gone'", "<readonly/>"), GONE);
 	lacks(DISK("", "file='@/unit/gone' startupPolicy='optional'", ""), GONE);
@@ -47,9 +45,8 @@ static void each_layer_counts(void **state)
 	lacks("<devices", "the VM: a readable definition;");
 }
 
-static void the_vm_starts_without_some(void **state)
+static void the_vm_starts_without_some(void **)
 {
-	(void)state;
 	lacks(DISK("", "file='@/unit/whole'", "<mirror><source file='@/unit/gone'/></mirror>"), "");
 	lacks(DISK("device='floppy'", "file='@/out' startupPolicy='optional'", ""), "");
 	lacks(DISK("device='cdrom'", "file='@/unit/gone'", ""), "");
@@ -57,9 +54,8 @@ static void the_vm_starts_without_some(void **state)
 	lacks(DISK("device='cdrom'", "file='@/unit/top'", ""), GONE);
 }
 
-static void other_files(void **state)
+static void other_files(void **)
 {
-	(void)state;
 	lacks("<os><kernel>@/unit/gone</kernel><loader>@/out</loader></os>",
 	      "the VM: @/unit/gone;");
 	lacks("<os><nvram>@/unit/empty</nvram></os>", "");

@@ -23,9 +23,8 @@ static void note(const struct vt_layer *l)
 		 l->path[0] ? l->path : l->name);
 }
 
-static bool volume(void *libvirt, const char *pool, const char *name, char out[VT_PATH_MAX])
+static bool volume(void *, const char *pool, const char *name, char out[VT_PATH_MAX])
 {
-	(void)libvirt;
 	snprintf(out, VT_PATH_MAX, "%s/%s/%s", strcmp(pool, "ceph") ? top : "rbd:", pool, name);
 	return strcmp(pool, "none") != 0;
 }
@@ -47,9 +46,8 @@ static void expect(const char *disk, const char *layers)
 }
 
 /* The unit's directory "unit" is empty, as on a host where it is not mounted. */
-static int make_images(void **state)
+static int make_images(void **)
 {
-	(void)state;
 	scratch_make(
 	    "mkdir unit store out; "
 	    "$c -o data_file=@/out/data.raw out/base.qcow2 1M; "
@@ -63,34 +61,30 @@ static int make_images(void **state)
 	return 0;
 }
 
-static void heads_name_what_the_xml_does_not(void **state)
+static void heads_name_what_the_xml_does_not(void **)
 {
-	(void)state;
 	expect("<disk type='file'>" QCOW2 "<source file='@/unit/top.qcow2'/></disk>",
 	       "0 unit @/unit/top.qcow2;1 unit @/unit/middle.qcow2;2 local @/out/base.qcow2;"
 	       "2 local data @/out/data.raw;");
 }
 
-static void the_head_of_a_raw_image_is_the_guests(void **state)
+static void the_head_of_a_raw_image_is_the_guests(void **)
 {
-	(void)state;
 	expect("<disk><driver type='raw'/><source file='@/unit/top.qcow2'/></disk>",
 	       "0 unit @/unit/top.qcow2;");
 	expect("<disk>" QCOW2 "<source file='@/unit/on-raw.qcow2'/></disk>",
 	       "0 unit @/unit/on-raw.qcow2;1 unit @/unit/top.qcow2;");
 }
 
-static void a_backing_file_without_a_format_is_probed(void **state)
+static void a_backing_file_without_a_format_is_probed(void **)
 {
-	(void)state;
 	expect("<disk><source file='@/unit/top.qcow2'/><backingStore>"
 	       "<source file='@/out/base.qcow2'/></backingStore></disk>",
 	       "0 unit @/unit/top.qcow2;1 local @/out/base.qcow2;1 local data @/out/data.raw;");
 }
 
-static void the_xml_wins(void **state)
+static void the_xml_wins(void **)
 {
-	(void)state;
 	expect("<disk>" QCOW2 "<source file='@/unit/top.qcow2'/><backingStore/></disk>",
 	       "0 unit @/unit/top.qcow2;");
 	expect("<disk>" QCOW2 "<source file='@/out/base.qcow2'><dataStore type='block'>"
@@ -101,9 +95,8 @@ static void the_xml_wins(void **state)
 	       "0 local copy @/out/data.raw;");
 }
 
-static void links_and_dots_lead_in_and_out(void **state)
+static void links_and_dots_lead_in_and_out(void **)
 {
-	(void)state;
 	expect("<disk><source file='@/unit/leaves'/></disk>", "0 local @/out/base.qcow2;");
 	expect("<disk><source file='@/enters'/></disk>", "0 unit @/unit/top.qcow2;");
 	expect("<disk><source file='@/unit/../out/data.raw'/></disk>", "0 local @/out/data.raw;");
@@ -112,9 +105,8 @@ static void links_and_dots_lead_in_and_out(void **state)
 	expect("<disk><source file='@/circle'/></disk>", "0 local missing @/circle;");
 }
 
-static void every_form_of_source(void **state)
+static void every_form_of_source(void **)
 {
-	(void)state;
 	expect("<disk type='volume'><source pool='unit' volume='top.qcow2'/></disk>"
 	       "<disk type='volume'><source pool='ceph' volume='v'/></disk>"
 	       "<disk type='volume'><source pool='none' volume='v'/></disk>",
@@ -128,11 +120,10 @@ static void every_form_of_source(void **state)
 	       "0 local passing missing @/a.iso;0 local passing /dev/null;");
 }
 
-static void a_chain_in_a_circle_ends(void **state)
+static void a_chain_in_a_circle_ends(void **)
 {
 	unsigned layers = 0;
 	const struct vt_disks w = {.directory = "", .at = ""};
-	(void)state;
 	DEF_AUTO struct def_vm def =
 	    def_read(expand("<domain><devices><disk>" QCOW2 "<source "
 			    "file='@/store/loop.qcow2'/></disk></devices></domain>"));

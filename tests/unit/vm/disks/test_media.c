@@ -22,9 +22,8 @@
 static struct vm_media left_out;
 static bool has_share;
 
-static bool volume(void *libvirt, const char *pool, const char *name, char out[VT_PATH_MAX])
+static bool volume(void *, const char *pool, const char *name, char out[VT_PATH_MAX])
 {
-	(void)libvirt;
 	return snprintf(out, VT_PATH_MAX, "%s/%s/%s", top, pool, name) > 0;
 }
 
@@ -36,9 +35,8 @@ static char *without_media(const char *devices)
 				where, &left_out);
 }
 
-static int make_files(void **state)
+static int make_files(void **)
 {
-	(void)state;
 	scratch_make("mkdir nas; echo iso >there.iso; ln -s nas/b.iso link.iso");
 	int fuse = -1;
 	if (geteuid() == 0)
@@ -57,9 +55,8 @@ static int remove_files(void **state)
 	return scratch_remove(state);
 }
 
-static void libvirt_is_to_leave_out_a_missing_medium(void **state)
+static void libvirt_is_to_leave_out_a_missing_medium(void **)
 {
-	(void)state;
 	char *xml = without_media(
 	    DRIVE("sda", "there.iso", "") DRIVE("sdb", "gone.iso", "")
 		DRIVE("sdc", "gone.iso",
@@ -82,9 +79,8 @@ static void libvirt_is_to_leave_out_a_missing_medium(void **state)
 	assert_null(without_media("<disk device='cdrom'/>" DRIVE("sda", "there.iso", "")));
 }
 
-static void media_on_a_hanging_share_cost_one_wait(void **state)
+static void media_on_a_hanging_share_cost_one_wait(void **)
 {
-	(void)state;
 	if (!has_share)
 		skip();
 	uint64_t two_waits_ns = vt_boottime_in_ms(2 * VT_ANSWER_S * 1000);
@@ -105,10 +101,9 @@ static void media_on_a_hanging_share_cost_one_wait(void **state)
 	free(xml);
 }
 
-static void other_looks_at_that_share_end_too(void **state)
+static void other_looks_at_that_share_end_too(void **)
 {
 	char real[VT_PATH_MAX];
-	(void)state;
 	if (!has_share)
 		skip();
 	const struct vt_layer file = vt_layers_locate(where, expand("@/link.iso"));
@@ -118,11 +113,10 @@ static void other_looks_at_that_share_end_too(void **state)
 	assert_string_equal(real, expand("@/nas/disk"));
 }
 
-static void a_medium_on_a_server_stays_while_that_answers(void **state)
+static void a_medium_on_a_server_stays_while_that_answers(void **)
 {
 	struct sockaddr_in at = {.sin_family = AF_INET, .sin_addr.s_addr = htonl(INADDR_LOOPBACK)};
 	int server = socket(AF_INET, SOCK_STREAM, 0);
-	(void)state;
 	assert_int_equal(bind(server, (struct sockaddr *)&at, sizeof at), 0);
 	assert_int_equal(getsockname(server, (struct sockaddr *)&at, &(socklen_t){sizeof at}), 0);
 	const char *drive =

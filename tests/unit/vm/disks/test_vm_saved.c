@@ -12,9 +12,8 @@
 
 static struct vm_saved saved, found;
 
-static int teardown(void **state)
+static int teardown(void **)
 {
-	(void)state;
 	vm_saved_free(&saved);
 	vm_saved_free(&found);
 	return 0;
@@ -51,9 +50,8 @@ static char *print(void)
 	return text;
 }
 
-static void test_round(void **state)
+static void test_round(void **)
 {
-	(void)state;
 	char *text = print();
 	parse(text);
 	assert_true(found.intact);
@@ -83,11 +81,10 @@ static void test_round(void **state)
 }
 
 /* Whatever a person does to it, it is that person's from then on. */
-static void test_edited(void **state)
+static void test_edited(void **)
 {
 	static const char *const none[] = {"", XML, "<!-- Saved by vmtwin on ",
 					   XML "<!-- Saved by vmtwin on host1 (zz).\n-->\n"};
-	(void)state;
 	char *text = print();
 	*strchr(text, '1') = '2';
 	parse(text);
@@ -110,9 +107,8 @@ static void test_edited(void **state)
 
 /* libvirt keeps no comments, but a person may have pasted a saved file into a definition: the last
  * comment is vmtwin's. */
-static void test_saved_twice(void **state)
+static void test_saved_twice(void **)
 {
-	(void)state;
 	char *inner = print(), *text = vm_saved_format(inner, &saved);
 	parse(text);
 	assert_true(found.intact);
@@ -122,10 +118,9 @@ static void test_saved_twice(void **state)
 }
 
 /* There is no limit that a VM's old snapshots could reach. */
-static void test_many(void **state)
+static void test_many(void **)
 {
 	char path[32];
-	(void)state;
 	vm_saved_free(&saved);
 	for (int i = 0; i < 5000; i++)
 		snprintf(vm_saved_add(&saved)->path, VT_PATH_MAX, "/a/vm1.s%d", i);

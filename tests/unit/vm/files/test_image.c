@@ -10,10 +10,9 @@
 
 #include "vm/files/image.h"
 
-static void test_paths(void **state)
+static void test_paths(void **)
 {
 	char out[VT_PATH_MAX];
-	(void)state;
 	assert_true(vt_path_inside("/a/b", "/a") && !vt_path_inside("/ab", "/a") &&
 		    !vt_path_inside("/a", "/a") && !vt_path_inside("/a/../b", "/a"));
 	assert_true(vt_path_resolve_backing("/a/b/c", "d", out));
@@ -27,13 +26,12 @@ static void test_paths(void **state)
 		     vt_path_resolve_backing("/a", "..", out));
 }
 
-static void test_json(void **state)
+static void test_json(void **)
 {
 	static const char *const none[] = {"json:{}", "json:{\"filename\":\"x\"}",
 					   "json:{\"filename\":\"/x\\\"\"}",
 					   "json:{\"filename\":\"/x", "json:{\"filename\""};
 	char out[VT_PATH_MAX];
-	(void)state;
 	assert_true(
 	    vt_path_resolve_backing("/a/b",
 				    "json:{\"driver\":\"qcow2\",\"file\":{\"driver\":\"file\","
@@ -46,11 +44,10 @@ static void test_json(void **state)
 
 static const uint8_t good[VT_IMAGE_HEAD] = {'Q', 'F', 'I', 0xfb, [7] = 3, [15] = 104, [19] = 4};
 
-static void test_head(void **state)
+static void test_head(void **)
 {
 	uint8_t head[VT_IMAGE_HEAD];
 	struct vt_image image;
-	(void)state;
 	assert_true(vt_image_parse(good, &image));
 	assert_true(image.offset == 104 && image.len == 4 && !image.data_file);
 	memcpy(head, good, sizeof head);
@@ -79,13 +76,12 @@ static void read_file(const uint8_t *bytes, size_t len, int want, const char *na
 	fclose(file);
 }
 
-static void test_read(void **state)
+static void test_read(void **)
 {
 	static const uint8_t base[] = {'b', 'a', 's', 'e'};
 	uint8_t bytes[108];
 	char name[VT_PATH_MAX];
 	struct vt_image image;
-	(void)state;
 	memcpy(bytes, good, sizeof good);
 	memcpy(bytes + 104, base, sizeof base);
 	read_file(bytes, sizeof bytes, 1, "base");

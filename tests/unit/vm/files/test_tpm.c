@@ -24,10 +24,9 @@
 
 static char dir[64], here[80], there[80];
 
-static int setup(void **state)
+static int setup(void **)
 {
 	char path[128];
-	(void)state;
 	snprintf(dir, sizeof dir, "/tmp/vmtwin-tpm.XXXXXX");
 	if (!mkdtemp(dir))
 		return -1;
@@ -37,10 +36,9 @@ static int setup(void **state)
 	return mkdir(here, 0711) | mkdir(path, 0700);
 }
 
-static int teardown(void **state)
+static int teardown(void **)
 {
 	char command[128];
-	(void)state;
 	snprintf(command, sizeof command, "rm -rf %s", dir);
 	return system(command);
 }
@@ -77,19 +75,17 @@ static void has(const char *base, const char *name, const char *text)
 	assert_string_equal(found, text);
 }
 
-static void nothing_is_made_of_nothing(void **state)
+static void nothing_is_made_of_nothing(void **)
 {
 	struct stat st;
-	(void)state;
 	put(here, "tpm2/.lock", "");
 	assert_int_equal(vt_tpm_copy(here, there, VT_TPM_STAYS, NULL), 0);
 	assert_int_equal(vt_tpm_copy(there, here, VT_TPM_KEPT, NULL), 0);
 	assert_int_equal(stat(there, &st), -1);
 }
 
-static void the_state_is_copied_once(void **state)
+static void the_state_is_copied_once(void **)
 {
-	(void)state;
 	put(here, STATE, "sealed");
 	put(here, "tpm2/TMP2-00.permal", "half of it");
 	assert_int_equal(vt_tpm_copy(here, there, VT_TPM_STAYS, NULL), 1);
@@ -100,9 +96,8 @@ static void the_state_is_copied_once(void **state)
 	has(there, STATE, "sealed since");
 }
 
-static void another_one_is_kept(void **state)
+static void another_one_is_kept(void **)
 {
-	(void)state;
 	put(here, STATE, "of the unit");
 	assert_int_equal(vt_tpm_copy(here, there, VT_TPM_KEPT, NULL), 1);
 	assert_int_equal(vt_tpm_copy(here, there, VT_TPM_KEPT, NULL), 0); /* it is the same */
@@ -122,11 +117,10 @@ static void another_one_is_kept(void **state)
 }
 
 /* swtpm's user owns the directory, and root copies from it. */
-static void links_are_not_followed(void **state)
+static void links_are_not_followed(void **)
 {
 	char link[128];
 	struct vt_fail fail = {.code = 0};
-	(void)state;
 	put(dir, "secret", "of root");
 	snprintf(link, sizeof link, "%s/" STATE, here);
 	assert_int_equal(symlink("../../secret", link), 0);
@@ -135,10 +129,9 @@ static void links_are_not_followed(void **state)
 	has(there, STATE, NULL);
 }
 
-static void a_place_has_a_uuid(void **state)
+static void a_place_has_a_uuid(void **)
 {
 	char place[VT_PATH_MAX];
-	(void)state;
 	assert_int_equal(vt_tpm_place(place, "0c0f63f0-7f0e-4d4e-8a52-6a3d3d0f1a11"), 0);
 	assert_string_equal(place, VT_TPM_LIBVIRT "/0c0f63f0-7f0e-4d4e-8a52-6a3d3d0f1a11");
 	assert_int_equal(vt_tpm_place(place, ""), -EINVAL);

@@ -298,7 +298,7 @@ static bool choose(const struct view *v, struct inventory_circumstances how)
 static void start(void)
 {
 	VIEW_AUTO struct view v = open_view();
-	if (!choose(&v, (struct inventory_circumstances){0}))
+	if (!choose(&v, (struct inventory_circumstances){}))
 		return;
 	for (unsigned i = 0; i < DISKS; i++)
 		if (w.libvirts.disk[i].file)
@@ -629,9 +629,8 @@ static void live(unsigned life)
 	g_free(w.json);
 }
 
-static void the_guests_data_starts_and_stays(void **state)
+static void the_guests_data_starts_and_stays(void **)
 {
-	(void)state;
 	for (unsigned life = 0; life < LIVES; life++)
 		live(life);
 	/* The lives must reach what they are meant to test. */

@@ -34,23 +34,20 @@ static void run(const char *script)
 	assert_true(scratch_holds(script));
 }
 
-static int make(void **state)
+static int make(void **)
 {
-	(void)state;
 	scratch_make("true");
 	return 0;
 }
 
-static int begin(void **state)
+static int begin(void **)
 {
-	(void)state;
 	run("find . -mindepth 1 -delete; $c disk 1M; touch -d 2020-01-01 disk");
 	return 0;
 }
 
-static int end(void **state)
+static int end(void **)
 {
-	(void)state;
 	records_free(&r);
 	g_clear_pointer(&chosen, g_free);
 	return 0;
@@ -132,9 +129,8 @@ static void is_unclear(const char *disks, const char *upper)
 
 /* ---- without an inventory -------------------------------------------------------------------- */
 
-static void one_candidate_starts(void **state)
+static void one_candidate_starts(void **)
 {
-	(void)state;
 	starts(VDA("@/disk"), "@/disk");
 	starts(VDA("@/missing"), "@/missing"); /* libvirt reports that */
 	run("mkdir snaps");
@@ -150,9 +146,8 @@ static void one_candidate_starts(void **state)
 	starts(VDA("@/b"), "@/b");
 }
 
-static void an_overlay_in_doubt_is_not_taken(void **state)
+static void an_overlay_in_doubt_is_not_taken(void **)
 {
-	(void)state;
 	overlay("top", "disk", 2);
 	writes("disk", 3);
 	is_unclear(VDA("@/disk"), "@/top");
@@ -167,16 +162,14 @@ static void an_overlay_in_doubt_is_not_taken(void **state)
 	starts(VDA("@/disk.qcow2"), "@/disk.night");
 }
 
-static void a_name_without_an_extension_is_no_sign_of_a_backup(void **state)
+static void a_name_without_an_extension_is_no_sign_of_a_backup(void **)
 {
-	(void)state;
 	overlay("disk.night", "disk", 2);
 	starts(VDA("@/disk"), "@/disk.night");
 }
 
-static void a_vm_needs_its_disks(void **state)
+static void a_vm_needs_its_disks(void **)
 {
-	(void)state;
 	choose("<disk device='cdrom'><source file='/srv/x.iso'/></disk>");
 	assert_true(!chosen && why.code == -EINVAL);
 	choose(DISK("vda", "file='@/gone' startupPolicy='optional'", ""));
@@ -185,9 +178,8 @@ static void a_vm_needs_its_disks(void **state)
 	assert_string_equal(broken, "<domain"); /* libvirt says what is wrong with it */
 }
 
-static void a_damaged_inventory_is_derived_again(void **state)
+static void a_damaged_inventory_is_derived_again(void **)
 {
-	(void)state;
 	overlay("clone", "disk", 2);
 	overlay("top", "disk", 2);
 	runs_on(VDA("@/top"));
@@ -202,9 +194,8 @@ static void a_damaged_inventory_is_derived_again(void **state)
 }
 
 /* The power fails between the two files. */
-static void an_outdated_inventory_follows_the_comment(void **state)
+static void an_outdated_inventory_follows_the_comment(void **)
 {
-	(void)state;
 	overlay("top", "disk", 2);
 	runs_on(VDA("@/top"));
 	run("cp " RECORDS_INVENTORY " old");
@@ -214,9 +205,8 @@ static void an_outdated_inventory_follows_the_comment(void **state)
 	starts(VDA("@/top"), "@/disk");
 }
 
-static void an_old_copy_of_the_definition_takes_nothing_back(void **state)
+static void an_old_copy_of_the_definition_takes_nothing_back(void **)
 {
-	(void)state;
 	runs_on(VDA("@/disk"));
 	run("cp vm1.xml old; sed /^generation/d vm1.xml >older");
 	overlay("top", "disk", 2);
@@ -232,9 +222,8 @@ static void an_old_copy_of_the_definition_takes_nothing_back(void **state)
 
 /* ---- the definition that is written ---------------------------------------------------------- */
 
-static void a_source_keeps_what_belongs_to_it(void **state)
+static void a_source_keeps_what_belongs_to_it(void **)
 {
-	(void)state;
 	run("mv disk 'a&b'");
 	overlay("a&b.s", "a&b", 2);
 	starts("<disk><driver type='qcow2'/><source file='@/a&amp;b'><seclabel relabel='no'/>"
@@ -243,9 +232,8 @@ static void a_source_keeps_what_belongs_to_it(void **state)
 	assert_non_null(strstr(strstr(chosen, "<backingStore"), "<seclabel"));
 }
 
-static void the_files_may_be_read_elsewhere(void **state)
+static void the_files_may_be_read_elsewhere(void **)
 {
-	(void)state;
 	run("mkdir unit data; mv disk data; $c -u -F qcow2 -b @/unit/disk data/top 1M;"
 	    "qemu-img rebase -u -F qcow2 -b disk data/top; qemu-io -c 'write -q 0 512' data/top;"
 	    "qemu-img rebase -u -F qcow2 -b @/unit/disk data/top");
@@ -257,9 +245,8 @@ static void the_files_may_be_read_elsewhere(void **state)
 	assert_string_equal(r->wants->image, expand("@/unit/top"));
 }
 
-static void a_volume_is_the_file_that_its_disk_had(void **state)
+static void a_volume_is_the_file_that_its_disk_had(void **)
 {
-	(void)state;
 	runs_on(VDA("@/disk"));
 	g_autofree char *xml = domain("", "<disk type='volume'><source pool='p' "
 					  "volume='disk'/><target dev='vda'/></disk>");
@@ -270,9 +257,8 @@ static void a_volume_is_the_file_that_its_disk_had(void **state)
 
 /* ---- with an inventory ----------------------------------------------------------------------- */
 
-static void only_an_edit_while_the_vm_is_off_is_a_revert(void **state)
+static void only_an_edit_while_the_vm_is_off_is_a_revert(void **)
 {
-	(void)state;
 	overlay("top", "disk", 2);
 	runs_on(VDA("@/top"));
 	starts(VDA("@/disk"), "@/top");
@@ -283,9 +269,8 @@ static void only_an_edit_while_the_vm_is_off_is_a_revert(void **state)
 	starts(VDA("@/disk"), "@/top");
 }
 
-static void a_revert_can_be_taken_back_until_the_guest_writes(void **state)
+static void a_revert_can_be_taken_back_until_the_guest_writes(void **)
 {
-	(void)state;
 	overlay("top", "disk", 2);
 	runs_on(VDA("@/top"));
 	shuts_down();
@@ -299,9 +284,8 @@ static void a_revert_can_be_taken_back_until_the_guest_writes(void **state)
 	starts(VDA("@/top"), "@/top");
 }
 
-static void another_image_is_taken_only_after_a_shutdown(void **state)
+static void another_image_is_taken_only_after_a_shutdown(void **)
 {
-	(void)state;
 	run("$c new 1M");
 	is_seen(VDA("@/disk"), VDA("@/new"), NULL);
 	starts(VDA("@/new"), "@/disk");
@@ -309,9 +293,8 @@ static void another_image_is_taken_only_after_a_shutdown(void **state)
 	starts(VDA("@/new"), "@/new");
 }
 
-static void a_base_that_was_changed_is_refused(void **state)
+static void a_base_that_was_changed_is_refused(void **)
 {
-	(void)state;
 	overlay("top", "disk", 2);
 	runs_on(VDA("@/top"));
 	shuts_down();
@@ -322,9 +305,8 @@ static void a_base_that_was_changed_is_refused(void **state)
 }
 
 /* A test VM on a linked clone writes all the time. */
-static void an_overlay_that_others_write_to_is_not_the_vms(void **state)
+static void an_overlay_that_others_write_to_is_not_the_vms(void **)
 {
-	(void)state;
 	overlay("clone", "disk", 2);
 	runs_on(VDA("@/disk"));
 	starts(VDA("@/disk"), "@/disk");
@@ -337,9 +319,8 @@ static void an_overlay_that_others_write_to_is_not_the_vms(void **state)
 	starts(VDA("@/disk"), "@/disk");
 }
 
-static void the_file_of_a_backup_is_not_the_vms(void **state)
+static void the_file_of_a_backup_is_not_the_vms(void **)
 {
-	(void)state;
 	is_seen(VDA("@/disk"), VDA("@/disk"),
 		"<domainbackup><disks><disk><scratch file='@/a'/></disk><disk><target file='@/b'/>"
 		"</disk><disk backup='no'/></disks></domainbackup>");
@@ -359,9 +340,8 @@ static void is_outside(const char *disks, const char *outside, const char *insid
 	assert_string_equal(disk ? disk->inside : "", expand(inside));
 }
 
-static void data_on_one_host_is_recorded(void **state)
+static void data_on_one_host_is_recorded(void **)
 {
-	(void)state;
 	is_outside(DISK("vda", "file='@/top'", BELOW("/srv/template", "")), "", "");
 	is_outside(DISK("vda", "file='/srv/top'", BELOW("@/top", "")), "/srv/top", "@/top");
 	is_outside(VDA("@/disk"), "", "");
@@ -382,9 +362,8 @@ static void data_on_one_host_is_recorded(void **state)
 
 /* ---- whose definition counts ----------------------------------------------------------------- */
 
-static void an_edit_counts_where_the_definition_was_saved(void **state)
+static void an_edit_counts_where_the_definition_was_saved(void **)
 {
-	(void)state;
 	runs_on(VDA("@/disk"));
 	run("$c new 1M");
 	g_autofree char *same = domain("", VDA("@/disk")), *edited = domain("", VDA("@/new"));

@@ -19,10 +19,9 @@ static struct job_record restore_in(enum vt_job_phase phase)
 	return record;
 }
 
-static void it_is_read_as_it_was_written(void **state)
+static void it_is_read_as_it_was_written(void **)
 {
 	struct job_record wrote = restore_in(VT_RESTORE_REPLACING), read;
-	(void)state;
 	begin_with("true");
 	assert_false(job_record_read(&read, "vm1", top));
 	assert_int_equal(job_record_write(&wrote, "vm1", top), 0);
@@ -36,10 +35,9 @@ static void it_is_read_as_it_was_written(void **state)
 	assert_false(job_record_set_words(&read, ARGV("restore", "two\nlines")));
 }
 
-static void fetched_files_go_with_it(void **state)
+static void fetched_files_go_with_it(void **)
 {
 	const struct job_record record = restore_in(VT_RESTORE_STOPPING);
-	(void)state;
 	begin_with("mkdir -p unused/restoring/ready unused/before-restore-1");
 	assert_int_equal(job_record_write(&record, "vm1", top), 0);
 	assert_false(job_record_has_mixed_files(top));
@@ -66,9 +64,8 @@ static void expect_old(const char *script, const char *unit, enum vt_job_phase p
 	assert_true(scratch_holds("test -z \"$(find . -type f)\""));
 }
 
-static void the_marks_of_the_previous_release_are_records(void **state)
+static void the_marks_of_the_previous_release_are_records(void **)
 {
-	(void)state;
 	expect_old("echo revert >.restoring; mkdir vmtwin-snapshot; touch vmtwin-snapshot/starts",
 		   "vm1", VT_REVERT_REPLACING, "vmtwin revert vm1");
 	expect_old(KEYS("0") ">.restoring", "vm1", VT_RESTORE_REPLACING, "vmtwin restore vm1");
@@ -78,9 +75,8 @@ static void the_marks_of_the_previous_release_are_records(void **state)
 		   "vmtwin restore vm1 --as old");
 }
 
-static int make_directory(void **state)
+static int make_directory(void **)
 {
-	(void)state;
 	scratch_make("true");
 	return 0;
 }

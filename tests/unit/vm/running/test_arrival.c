@@ -22,9 +22,8 @@ static void has_features(const char *cpu, const char *of_model, const char *expe
 	xmlFreeDoc(doc);
 }
 
-static void a_guest_has_what_its_host_offers_and_its_model_names(void **state)
+static void a_guest_has_what_its_host_offers_and_its_model_names(void **)
 {
-	(void)state;
 	has_features("<cpu mode='host-passthrough'/>", NULL, "sse4 sse4.2 avx2 vmx-ept");
 	has_features("<cpu mode='maximum'><feature policy='disable' name='avx2'/>"
 		     "<feature policy='require' name='sse4'/></cpu>",
@@ -33,9 +32,8 @@ static void a_guest_has_what_its_host_offers_and_its_model_names(void **state)
 	has_features("<cpu mode='custom'/>", NULL, "unknown");
 }
 
-static void one_feature_is_missed_by_its_whole_name(void **state)
+static void one_feature_is_missed_by_its_whole_name(void **)
 {
-	(void)state;
 	char *lacking = vm_features_lacking("fpu avx avx2 popcnt", "avx2 avx512f fpu");
 	assert_string_equal(lacking, "avx popcnt");
 	free(lacking);
@@ -69,9 +67,8 @@ static const char *obstacle(char *needs)
 #define DISK(device, source) \
 	"<disk type='file' device='" device "'><source " source "/><target dev='sda'/></disk>"
 
-static void media_and_links_must_be_there(void **state)
+static void media_and_links_must_be_there(void **)
 {
-	(void)state;
 	assert_string_equal(obstacle(needs_of(DISK("cdrom", "file='/no/a&amp;b.iso'"))),
 			    "its drive sda holds /no/a&b.iso, which is not on host2; copy it "
 			    "there, or run `virsh "
@@ -91,14 +88,13 @@ static void media_and_links_must_be_there(void **state)
 	    "");
 }
 
-static void the_hosts_own_processor_never_passes_unseen(void **state)
+static void the_hosts_own_processor_never_passes_unseen(void **)
 {
 	struct vt_fail fail;
 	char *needs = vm_arrival_needs(NULL,
 				       "<domstatus><domain><os><type arch='x86_64'/></os>"
 				       "<cpu mode='host-passthrough'/></domain></domstatus>",
 				       "/u");
-	(void)state;
 	assert_int_equal(vm_arrival_check(NULL, needs, "host2", &fail), -EIO);
 	free(needs);
 }
@@ -119,9 +115,8 @@ static void has_ht(const char *cpu, const char *expected)
 #define CHECKED(inside) "<cpu mode='custom' check='full'>" inside "</cpu>"
 #define CORES "<topology sockets='1' cores='2' threads='1'/>"
 
-static void several_cores_in_a_socket_are_told(void **state)
+static void several_cores_in_a_socket_are_told(void **)
 {
-	(void)state;
 	has_ht(CHECKED(CORES), "unlisted");
 	has_ht(CHECKED("<topology sockets='2' cores='1' threads='2'/>"), "unlisted");
 	has_ht(CHECKED(CORES "<feature policy='disable' name='ht'/>"), "unlisted");
@@ -134,9 +129,8 @@ static void several_cores_in_a_socket_are_told(void **state)
 #define DEBIAN_12 7002022, 9000000
 #define DEBIAN_13 10000013, 11003000
 
-static void they_cannot_move_live_between_debian_12_and_13(void **state)
+static void they_cannot_move_live_between_debian_12_and_13(void **)
 {
-	(void)state;
 	assert_true(vm_features_ht_is_refused("unlisted", DEBIAN_13, "fpu ht"));
 	assert_true(vm_features_ht_is_refused("listed", DEBIAN_12, "fpu"));
 	assert_false(vm_features_ht_is_refused("unlisted", DEBIAN_12, "fpu"));
@@ -146,13 +140,12 @@ static void they_cannot_move_live_between_debian_12_and_13(void **state)
 	assert_false(vm_features_ht_is_refused("unlisted", 10000013, 11010000, NULL));
 }
 
-static void too_many_devices_do_not_hide_the_processor(void **state)
+static void too_many_devices_do_not_hide_the_processor(void **)
 {
 	static char status[4 * VM_NEEDS_MAX];
 	struct vt_fail fail;
 	char *at = stpcpy(status, "<domstatus><domain><os><type arch='x86_64'/></os>"
 				  "<cpu mode='host-passthrough'/><devices>");
-	(void)state;
 	while (at - status < 3 * VM_NEEDS_MAX)
 		at = stpcpy(at, DISK("cdrom", "file='/no/a.iso'"));
 	stpcpy(at, "</devices></domain></domstatus>");
@@ -162,11 +155,10 @@ static void too_many_devices_do_not_hide_the_processor(void **state)
 	free(needs);
 }
 
-static void a_medium_must_have_its_size(void **state)
+static void a_medium_must_have_its_size(void **)
 {
 	char disk[200];
 	int fd = memfd_create("iso", 0);
-	(void)state;
 	snprintf(disk, sizeof disk, DISK("cdrom", "file='/proc/self/fd/%d'"), fd);
 	assert_string_equal(obstacle(needs_of(disk)), "");
 	char *needs = needs_of(disk);

@@ -37,63 +37,53 @@ static unsigned found_id; /* a request ends with the guest that it was sent to *
 
 /* ---- libvirt --------------------------------------------------------------------------------- */
 
-virConnectPtr virConnectOpen(const char *uri)
+virConnectPtr virConnectOpen([[maybe_unused]] const char *uri)
 {
-	(void)uri;
 	return (virConnectPtr)guest;
 }
 
-int virConnectClose(virConnectPtr conn)
+int virConnectClose([[maybe_unused]] virConnectPtr conn)
 {
-	(void)conn;
 	return 0;
 }
 
-virDomainPtr virDomainLookupByUUIDString(virConnectPtr conn, const char *uuid)
+virDomainPtr virDomainLookupByUUIDString([[maybe_unused]] virConnectPtr conn,
+					 [[maybe_unused]] const char *uuid)
 {
-	(void)conn;
-	(void)uuid;
 	found_id = guest->id;
 	return DOM;
 }
 
-int virDomainFree(virDomainPtr dom)
+int virDomainFree([[maybe_unused]] virDomainPtr dom)
 {
-	(void)dom;
 	return 0;
 }
 
-unsigned virDomainGetID(virDomainPtr dom)
+unsigned virDomainGetID([[maybe_unused]] virDomainPtr dom)
 {
-	(void)dom;
 	return guest->id;
 }
 
-const char *virDomainGetName(virDomainPtr dom)
+const char *virDomainGetName([[maybe_unused]] virDomainPtr dom)
 {
-	(void)dom;
 	return "vm1";
 }
 
-int virDomainGetUUIDString(virDomainPtr dom, char *out)
+int virDomainGetUUIDString([[maybe_unused]] virDomainPtr dom, char *out)
 {
-	(void)dom;
 	strcpy(out, "0c0f63f0-7f0e-4d4e-8a52-6a3d3d0f1a11");
 	return 0;
 }
 
-char *virDomainGetXMLDesc(virDomainPtr dom, unsigned flags)
+char *virDomainGetXMLDesc([[maybe_unused]] virDomainPtr dom, [[maybe_unused]] unsigned flags)
 {
-	(void)dom;
-	(void)flags;
 	return strdup("<domain><name>vm1</name><devices><channel><target state='connected' "
 		      "name='org.qemu.guest_agent.0'/></channel></devices></domain>");
 }
 
-int virDomainAgentSetResponseTimeout(virDomainPtr dom, int seconds, unsigned flags)
+int virDomainAgentSetResponseTimeout([[maybe_unused]] virDomainPtr dom, int seconds,
+				     [[maybe_unused]] unsigned flags)
 {
-	(void)dom;
-	(void)flags;
 	FILE *status = fopen(VM_STATUS_DIR "/vm1.xml", "we");
 	fprintf(status, "<domstatus>\n  <agentTimeout>%d</agentTimeout>\n</domstatus>\n", seconds);
 	guest->limit_s = seconds;
@@ -108,41 +98,29 @@ static bool answers(void)
 	return !guest->hangs;
 }
 
-int virDomainGetTime(virDomainPtr dom, long long *seconds, unsigned *nanoseconds, unsigned flags)
+int virDomainGetTime([[maybe_unused]] virDomainPtr dom, [[maybe_unused]] long long *seconds,
+		     [[maybe_unused]] unsigned *nanoseconds, [[maybe_unused]] unsigned flags)
 {
-	(void)dom;
-	(void)seconds;
-	(void)nanoseconds;
-	(void)flags;
 	return answers() && !guest->frozen ? 0 : -1;
 }
 
-int virDomainSetTime(virDomainPtr dom, long long seconds, unsigned nanoseconds, unsigned flags)
+int virDomainSetTime([[maybe_unused]] virDomainPtr dom, [[maybe_unused]] long long seconds,
+		     [[maybe_unused]] unsigned nanoseconds, [[maybe_unused]] unsigned flags)
 {
-	(void)dom;
-	(void)seconds;
-	(void)nanoseconds;
-	(void)flags;
 	return answers() && !guest->frozen ? 0 : -1;
 }
 
 /* The agent carries it out also after libvirt has given up. */
-int virDomainFSFreeze(virDomainPtr dom, const char **points, unsigned count, unsigned flags)
+int virDomainFSFreeze([[maybe_unused]] virDomainPtr dom, [[maybe_unused]] const char **points,
+		      [[maybe_unused]] unsigned count, [[maybe_unused]] unsigned flags)
 {
-	(void)dom;
-	(void)points;
-	(void)count;
-	(void)flags;
 	guest->frozen = true;
 	return answers() ? 1 : -1;
 }
 
-int virDomainFSThaw(virDomainPtr dom, const char **points, unsigned count, unsigned flags)
+int virDomainFSThaw([[maybe_unused]] virDomainPtr dom, [[maybe_unused]] const char **points,
+		    [[maybe_unused]] unsigned count, [[maybe_unused]] unsigned flags)
 {
-	(void)dom;
-	(void)points;
-	(void)count;
-	(void)flags;
 	if (!answers() || (found_id && found_id != guest->id))
 		return -1;
 	int thawed = guest->frozen;
@@ -152,9 +130,8 @@ int virDomainFSThaw(virDomainPtr dom, const char **points, unsigned count, unsig
 
 /* ---- the tests ------------------------------------------------------------------------------- */
 
-static int make_host(void **state)
+static int make_host(void **)
 {
-	(void)state;
 	bool may = geteuid() == 0 && unshare(CLONE_NEWNS) == 0 &&
 		   mount(NULL, "/", NULL, MS_REC | MS_PRIVATE, NULL) == 0 &&
 		   mount("tmpfs", "/run", "tmpfs", 0, NULL) == 0 &&
@@ -199,9 +176,8 @@ static bool thawer_ends(void)
 	return true;
 }
 
-static void each_request_has_a_limit_and_leaves_the_former_one(void **state)
+static void each_request_has_a_limit_and_leaves_the_former_one(void **)
 {
-	(void)state;
 	const struct {
 		int (*ask)(virDomainPtr dom, struct vt_fail *fail);
 		int limit_s;
@@ -219,9 +195,8 @@ static void each_request_has_a_limit_and_leaves_the_former_one(void **state)
 	}
 }
 
-static void no_request_lifts_the_limit_of_another(void **state)
+static void no_request_lifts_the_limit_of_another(void **)
 {
-	(void)state;
 	struct vm_agent_limit limit;
 	start_guest(OPERATORS_S);
 	assert_int_equal(vm_agent_limit_set(&limit, DOM, 1, NULL), 0);
@@ -230,9 +205,8 @@ static void no_request_lifts_the_limit_of_another(void **state)
 	vm_agent_limit_lift(&limit);
 }
 
-static void a_killed_freeze_is_undone(void **state)
+static void a_killed_freeze_is_undone(void **)
 {
-	(void)state;
 	start_guest(OPERATORS_S);
 	kill_during_freeze();
 	vm_quiesce_clean_up("vm1", DOM);
@@ -242,9 +216,8 @@ static void a_killed_freeze_is_undone(void **state)
 	assert_int_equal(guest->limit_s, OPERATORS_S);
 }
 
-static void a_recorded_limit_ends_with_its_guest(void **state)
+static void a_recorded_limit_ends_with_its_guest(void **)
 {
-	(void)state;
 	start_guest(OPERATORS_S);
 	kill_during_freeze();
 	vm_quiesce_clean_up("vm1", NULL);
@@ -262,9 +235,8 @@ static void give_up_a_freeze(void)
 	assert_true(vm_quiesce_thaw(handle, "vm1", DOM, NULL) < 0);
 }
 
-static void a_late_freeze_is_thawed_without_a_monitor(void **state)
+static void a_late_freeze_is_thawed_without_a_monitor(void **)
 {
-	(void)state;
 	give_up_a_freeze();
 	assert_int_equal(vm_quiesce_mark("vm1"), -EBUSY);
 	assert_false(vm_quiesce_clean_up("vm1", DOM));
@@ -274,9 +246,8 @@ static void a_late_freeze_is_thawed_without_a_monitor(void **state)
 	assert_true(vm_quiesce_clean_up("vm1", DOM));
 }
 
-static void the_thawer_keeps_no_output_open(void **state)
+static void the_thawer_keeps_no_output_open(void **)
 {
-	(void)state;
 	int output[2];
 	char byte;
 	assert_int_equal(pipe2(output, O_NONBLOCK), 0);
@@ -289,9 +260,8 @@ static void the_thawer_keeps_no_output_open(void **state)
 	assert_int_equal(got, 0);
 }
 
-static void the_next_guest_is_not_thawed(void **state)
+static void the_next_guest_is_not_thawed(void **)
 {
-	(void)state;
 	give_up_a_freeze();
 	guest->id++;
 	guest->hangs = false;

@@ -26,10 +26,9 @@ static struct vm_live judged(const char *status, const char *domain, const char 
 #define INVTSC "<cpu><feature policy='require' name='invtsc'/></cpu>"
 #define REENLIGHTENMENT "<features><hyperv><reenlightenment state='on'/></hyperv></features>"
 
-static void obstacles(void **state)
+static void obstacles(void **)
 {
 	struct vm_live live;
-	(void)state;
 	HAS("hostdev", "", "", "<hostdev mode='subsystem' type='pci'/>");
 	HAS("hostdev", "", "", "<interface type='hostdev'/>");
 	HAS("TPM", "", "", "<tpm><backend type='passthrough'/></tpm>");
@@ -53,9 +52,8 @@ static void obstacles(void **state)
 
 static unsigned long installed_qemu;
 
-int virConnectGetVersion(virConnectPtr conn, unsigned long *version)
+int virConnectGetVersion([[maybe_unused]] virConnectPtr conn, unsigned long *version)
 {
-	(void)conn;
 	*version = installed_qemu;
 	return installed_qemu ? 0 : -1;
 }
@@ -70,9 +68,8 @@ static const char *obstacle_on(const char *type, unsigned long qemu)
 	return live.obstacle;
 }
 
-static void an_old_qemu_moves_no_emulated_guest(void **state)
+static void an_old_qemu_moves_no_emulated_guest(void **)
 {
-	(void)state;
 	assert_non_null(obstacle_on("qemu", 8002010));
 	assert_non_null(obstacle_on("qemu", 0));
 	assert_null(obstacle_on("qemu", 9000000));
@@ -104,10 +101,9 @@ static enum status_live answer(const char *key, const char *value, char why[STAT
 	return status_live(&unit, why);
 }
 
-static void both_hosts_count(void **state)
+static void both_hosts_count(void **)
 {
 	char why[STATUS_LIVE_TEXT];
-	(void)state;
 	assert_int_equal(answer("none", "", why), STATUS_LIVE_YES);
 	assert_int_equal(answer("unit0.uptodate", "0", why), STATUS_LIVE_UNKNOWN);
 	assert_int_equal(answer("unit0.ready-cpu", "Intel 6 85", why), STATUS_LIVE_NO);
@@ -116,14 +112,13 @@ static void both_hosts_count(void **state)
 	assert_string_equal(why, "it is so");
 }
 
-static void the_time_of_a_move_reaches_the_other_host(void **state)
+static void the_time_of_a_move_reaches_the_other_host(void **)
 {
 	const struct vt_move_time sent = {.mib = 65536,
 					  .kib_per_s = 110000,
 					  .cluster_s = 600,
 					  .shutdown_s = 900};
 	struct vt_kv kv;
-	(void)state;
 	vt_kv_init(&kv);
 	assert_int_equal(vt_move_time_s((struct vt_move_time[]){vt_move_time_take(&kv, "")}), 0);
 	vt_move_time_put(&sent, &kv);

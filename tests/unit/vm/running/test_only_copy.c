@@ -17,9 +17,8 @@ static const char xml[] =
     "<disk type='file'><driver type='qcow2'/><source file='@/vm/top'/><target dev='vda'/></disk>"
     "</devices></domain>";
 
-static int make_files(void **state)
+static int make_files(void **)
 {
-	(void)state;
 	scratch_make("mkdir -p new/spare; cd new; $c base 1M; $c -b base -F qcow2 middle; $c -b "
 		     "middle -F qcow2 top; $c other 2M; echo 1 >vars; cp vars spare");
 	return 0;
@@ -52,9 +51,8 @@ static void after(const char *script, const char *command)
 		close(fd[i]);
 }
 
-static void each_layer_counts(void **state)
+static void each_layer_counts(void **)
 {
-	(void)state;
 	after("rm base", PULL);
 	after("rm middle", PULL);
 	after("mv other base", PULL);
@@ -63,18 +61,16 @@ static void each_layer_counts(void **state)
 	after("cp top copy; mv copy top", "--dest @/vm/top-2 ");
 }
 
-static void the_same_data_is_no_loss(void **state)
+static void the_same_data_is_no_loss(void **)
 {
-	(void)state;
 	after("mv base away; mv away base", NULL);
 	after("ln top link; rm top; mv link top", NULL);
 	after("cp base copy; mv copy base", NULL);
 	after("rm vars", NULL);
 }
 
-static void newer_variables_count(void **state)
+static void newer_variables_count(void **)
 {
-	(void)state;
 	after("echo 2 >vars; rm vars", "cp --backup=numbered /proc/");
 	after("rm vars spare/vars", " @/vm/vars");
 	after("mv other vars", " @/vm/vars");

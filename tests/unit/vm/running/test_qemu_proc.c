@@ -9,9 +9,8 @@
 #define IS_NOT(domain, cmdline) \
 	assert_false(qemu_proc_cmdline_matches(cmdline, sizeof(cmdline) - 1, domain))
 
-static void as_libvirt_writes_it(void **state)
+static void as_libvirt_writes_it(void **)
 {
-	(void)state;
 	IS("vm1", "qemu-system-x86_64\0-name\0guest=vm1,debug-threads=on\0-S\0");
 	IS("vm1", "qemu-system-x86_64\0-name\0guest=vm1\0");
 	IS("vm1", "qemu-system-x86_64\0-name\0guest=vm1");
@@ -23,9 +22,8 @@ static void as_libvirt_writes_it(void **state)
 	IS_NOT("vm1", "qemu-system-x86_64\0-name");
 }
 
-static void commas_are_doubled(void **state)
+static void commas_are_doubled(void **)
 {
-	(void)state;
 	IS("Office, Server", "qemu\0-name\0guest=Office,, Server,debug-threads=on\0");
 	IS("Office,", "qemu\0-name\0guest=Office,,,debug-threads=on\0");
 	IS(",,", "qemu\0-name\0guest=,,,,\0");
@@ -34,16 +32,14 @@ static void commas_are_doubled(void **state)
 	IS_NOT("Office,debug-threads=on", "qemu\0-name\0guest=Office,debug-threads=on\0");
 }
 
-static void other_arguments_name_nobody(void **state)
+static void other_arguments_name_nobody(void **)
 {
-	(void)state;
 	IS_NOT("vm1", "qemu\0-fw_cfg\0guest=vm1\0-name\0guest=vm2,debug-threads=on\0");
 }
 
-static void the_pid_file_has_entities(void **state)
+static void the_pid_file_has_entities(void **)
 {
 	char path[64];
-	(void)state;
 	assert_true(qemu_proc_pid_file("R&D <Bob's> \"", path, sizeof path));
 	assert_string_equal(path, "/run/libvirt/qemu/R&amp;D &lt;Bob&apos;s&gt; &quot;.pid");
 	assert_false(qemu_proc_pid_file("&&&&&&&&&", path, sizeof path));

@@ -19,9 +19,8 @@
 static struct vt_unitconf unit = {.name = "1", .domain = "1"};
 static struct vt_fail why;
 
-static int make_unit(void **state)
+static int make_unit(void **)
 {
-	(void)state;
 	scratch_make("mkdir -p store/data; $c store/data/disk 1M; $c other 1M");
 	strcpy(unit.directory, expand("@/vm"));
 	strcpy(unit.store, expand("@/store"));
@@ -48,17 +47,15 @@ static const char *found_with(const char *xml)
 	return word;
 }
 
-static void the_vm_has_its_uuid_or_its_disks(void **state)
+static void the_vm_has_its_uuid_or_its_disks(void **)
 {
-	(void)state;
 	assert_string_equal(VM_DOMAIN_OF_UNIT(&unit), OURS);
 	assert_string_equal(found_with(XML(OURS, "@/other")), OURS);
 	assert_string_equal(found_with(XML(OTHER, "@/vm/disk")), OTHER);
 }
 
-static void another_vm_of_its_name_is_refused(void **state)
+static void another_vm_of_its_name_is_refused(void **)
 {
-	(void)state;
 	assert_string_equal(found_with(XML(OTHER, "@/other")), "");
 	assert_int_equal(why.code, -EEXIST);
 	assert_non_null(strstr(why.text, "`virsh domrename " OTHER " 1-old`"));

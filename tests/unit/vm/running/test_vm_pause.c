@@ -11,9 +11,8 @@
 			  "/vm/a")
 #define DISK(file, more) "<disk type='file'><source file='" file "'/>" more "</disk>"
 
-static void obstacles(void **state)
+static void obstacles(void **)
 {
-	(void)state;
 	assert_null(OBSTACLE(DISK("/vm/a/root", "") DISK("/iso/cd", "<readonly/>")));
 	assert_non_null(OBSTACLE(DISK("/vm/a/root", "") DISK("/vm/ab/data", "")));
 	assert_non_null(OBSTACLE("<disk type='block'><source dev='/dev/sdb'/></disk>"));
@@ -33,9 +32,8 @@ static bool repeats(const char *status)
 	DISK("/vm/a/d", "<driver type='raw' " driver "/><target bus='" bus "'/>")
 #define USUAL DRIVEN("cache='none'", "virtio")
 
-static void who_repeats_writes(void **state)
+static void who_repeats_writes(void **)
 {
-	(void)state;
 	assert_true(REPEATS("", USUAL DISK("/iso/cd", "<readonly/>")));
 	assert_true(REPEATS("", DRIVEN("cache='directsync' error_policy='stop'", "sata")));
 	assert_true(REPEATS("", DRIVEN("cache='none' error_policy='enospace'", "scsi")));
@@ -54,9 +52,8 @@ static void who_repeats_writes(void **state)
 	     "<driver type='" format "' cache='none'>" more "</driver><target bus='virtio'/>")
 #define CACHE(bytes) "<metadata_cache><max_size unit='bytes'>" #bytes "</max_size></metadata_cache>"
 
-static void a_read_must_not_have_to_write(void **state)
+static void a_read_must_not_have_to_write(void **)
 {
-	(void)state;
 	scratch_make(
 	    "$c fits 256G; $c -o compat=0.10 large 262145M; $c -o extended_l2=on fine 129G; "
 	    "$c -o cluster_size=2M coarse 8T");

@@ -35,16 +35,14 @@ static struct vt_snapshot inspect(void)
 	return snapshot_inspect(r);
 }
 
-static int make(void **state)
+static int make(void **)
 {
-	(void)state;
 	scratch_make("mkdir sub; $c sub/disk 3M");
 	return 0;
 }
 
-static void an_overlay_has_the_size_and_format_of_its_base(void **state)
+static void an_overlay_has_the_size_and_format_of_its_base(void **)
 {
-	(void)state;
 	assert_true(scratch_holds("cp sub/disk ./b:raw; truncate -s 5M ./b:raw"));
 	make_overlay("b:raw", "raw"); /* the guest has written the head of an image */
 	assert_true(scratch_holds(
@@ -54,9 +52,8 @@ static void an_overlay_has_the_size_and_format_of_its_base(void **state)
 }
 
 /* The host may fail before the VM uses it. */
-static void a_new_overlay_does_not_keep_the_vm_from_starting(void **state)
+static void a_new_overlay_does_not_keep_the_vm_from_starting(void **)
 {
-	(void)state;
 	make_overlay("sub/disk", "qcow2");
 	assert_true(scratch_holds("touch -d '1 minute' sub/disk"));
 	RECORDS_AUTO struct records *r = read_records();
@@ -67,10 +64,9 @@ static void a_new_overlay_does_not_keep_the_vm_from_starting(void **state)
 	assert_true(scratch_holds("rm vmtwin-snapshot-*"));
 }
 
-static void only_a_whole_one_has_a_time(void **state)
+static void only_a_whole_one_has_a_time(void **)
 {
 	char text[VT_SNAPSHOT_TEXT];
-	(void)state;
 	struct vt_snapshot seen = inspect();
 	assert_false(vt_snapshot_exists(&seen));
 	assert_int_equal(snapshot_begin_folder(top, "<domain/>", &why), 0);
@@ -92,9 +88,8 @@ static void only_a_whole_one_has_a_time(void **state)
 	assert_false(vt_snapshot_exists(&seen));
 }
 
-static void one_that_the_previous_release_has_left_half_done_goes_too(void **state)
+static void one_that_the_previous_release_has_left_half_done_goes_too(void **)
 {
-	(void)state;
 	assert_true(scratch_holds("mkdir " SNAPSHOT_DIR ".unfinished; "
 				  "echo 1000 >" SNAPSHOT_DIR ".unfinished/time"));
 	struct vt_snapshot seen = inspect();
@@ -104,9 +99,8 @@ static void one_that_the_previous_release_has_left_half_done_goes_too(void **sta
 	assert_false(vt_snapshot_exists(&seen));
 }
 
-static void states_go_back_with_their_spare_copies(void **state)
+static void states_go_back_with_their_spare_copies(void **)
 {
-	(void)state;
 	DEF_AUTO struct def_vm def =
 	    def_read(expand("<domain><os><nvram>@/vars.fd</nvram></os><devices><tpm>"
 			    "<backend type='emulator' version='2.0'/></tpm></devices></domain>"));

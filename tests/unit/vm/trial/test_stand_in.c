@@ -33,7 +33,7 @@ static const char *refusal(const char *script, const char *driver, const char *s
 	return why.text;
 }
 
-static void sound_images_pass(void **state)
+static void sound_images_pass(void **)
 {
 	static const char *const scripts[] = {
 	    "$c image 1T",
@@ -45,15 +45,13 @@ static void sound_images_pass(void **state)
 	    "$c -o lazy_refcounts=on image 1M; (qemu-io -t writeback -c 'write 0 1M' -c flush "
 	    "-c 'sigraise 9' image || :) >log 2>&1",
 	};
-	(void)state;
 	for (size_t i = 0; i < sizeof scripts / sizeof scripts[0]; i++)
 		assert_string_equal(refusal(scripts[i], "type='qcow2' cache='none'", top), "");
 	assert_string_equal(refusal("qemu-img create -q -f vpc image 1M", "type='vpc'", top), "");
 }
 
-static void read_only_and_corrupt_images_fail(void **state)
+static void read_only_and_corrupt_images_fail(void **)
 {
-	(void)state;
 	const char *said = refusal("truncate -s 1M image; chmod 444 image", "type='raw'", top);
 	assert_string_equal(said,
 			    expand("QEMU cannot open @/image for writing: Permission denied"));
@@ -63,10 +61,9 @@ static void read_only_and_corrupt_images_fail(void **state)
 }
 
 /* The store is on a disk whose sectors have 4 KiB. */
-static void the_store_decides_the_alignment(void **state)
+static void the_store_decides_the_alignment(void **)
 {
 	const char *odd = "truncate -s 8225280 image";
-	(void)state;
 	if (unshare(CLONE_NEWNS) != 0 || mount(NULL, "/", NULL, MS_REC | MS_PRIVATE, NULL) != 0)
 		skip();
 	assert_true(
@@ -80,9 +77,8 @@ static void the_store_decides_the_alignment(void **state)
 	assert_true(refused && cached_passes && even_passes);
 }
 
-static int make_folder(void **state)
+static int make_folder(void **)
 {
-	(void)state;
 	scratch_make("");
 	return 0;
 }

@@ -8,24 +8,21 @@
 
 static xmlDoc *doc;
 
-static bool has_devices(void *ctx, const char *network)
+static bool has_devices(void *, const char *network)
 {
-	(void)ctx;
 	return strcmp(network, "functions") == 0;
 }
 
 static struct trial_copy how;
 
-static int begin(void **state)
+static int begin(void **)
 {
-	(void)state;
 	how = (struct trial_copy){.name = "copy", .directory = "/unit", .has_devices = has_devices};
 	return 0;
 }
 
-static int end(void **state)
+static int end(void **)
 {
-	(void)state;
 	xmlFreeDoc(doc);
 	doc = NULL;
 	return 0;
@@ -56,9 +53,8 @@ static bool holds(const char *xpath)
 	return yes;
 }
 
-static void it_is_another_machine(void **state)
+static void it_is_another_machine(void **)
 {
-	(void)state;
 	copy_of("<genid>99</genid><sysinfo type='smbios'><system><entry name='uuid'>1234</entry>"
 		"<entry name='serial'>7</entry></system></sysinfo>",
 		"");
@@ -67,9 +63,8 @@ static void it_is_another_machine(void **state)
 	assert_true(holds("//entry[@name = 'serial'] and /domain/@type = 'kvm'"));
 }
 
-static void it_takes_nothing_of_the_host(void **state)
+static void it_takes_nothing_of_the_host(void **)
 {
-	(void)state;
 	copy_of("<memory>4</memory><memoryBacking><hugepages/></memoryBacking><launchSecurity/>"
 		"<q:commandline/><q:cpu/><unheard-of/><cputune><vcpupin/><cachetune/></cputune>",
 		"<memory model='dimm'><source><pagesize/></source></memory>");
@@ -80,7 +75,7 @@ static void it_takes_nothing_of_the_host(void **state)
 	assert_false(holds("//hostdev"));
 }
 
-static void only_harmless_devices_stay(void **state)
+static void only_harmless_devices_stay(void **)
 {
 	static const char *const gone[] = {
 	    "<disk type='network'/>",
@@ -114,7 +109,6 @@ static void only_harmless_devices_stay(void **state)
 	    "<channel type='unix'><source mode='bind'/></channel>",
 	    "<interface type='network'><source network='default'/></interface>",
 	};
-	(void)state;
 	for (size_t i = 0; i < sizeof gone / sizeof gone[0]; i++)
 		if (copy_of("", gone[i]) && holds("//devices/*"))
 			fail_msg("kept: %s", gone[i]);
@@ -123,9 +117,8 @@ static void only_harmless_devices_stay(void **state)
 			fail_msg("gone: %s", kept[i]);
 }
 
-static void what_stays_is_disarmed(void **state)
+static void what_stays_is_disarmed(void **)
 {
-	(void)state;
 	copy_of("",
 		"<interface type='bridge'><mac/><target/><ip/><script/><link state='up'/>"
 		"<source bridge='br0'/><virtualport type='openvswitch'><parameters/>"
@@ -140,9 +133,8 @@ static void what_stays_is_disarmed(void **state)
 	assert_true(holds("//listen and //audio[@id = 1 and @type = 'none']"));
 }
 
-static void what_libvirt_hands_out_is_tried(void **state)
+static void what_libvirt_hands_out_is_tried(void **)
 {
-	(void)state;
 	copy_of("",
 		"<graphics type='vnc' port='5901' autoport='yes' websocket='5701' passwd='p'>"
 		"<listen type='address' address='192.0.2.1'/></graphics>"
@@ -152,9 +144,8 @@ static void what_libvirt_hands_out_is_tried(void **state)
 	assert_true(holds("count(//bandwidth) = 1 and not(//@port | //@websocket | //@floor)"));
 }
 
-static void no_file_of_the_unit_is_named(void **state)
+static void no_file_of_the_unit_is_named(void **)
 {
-	(void)state;
 	copy_of("<os><type/><kernel>/unit/k</kernel><initrd>/i</initrd><cmdline/></os>",
 		"<interface type='user'><rom file='/unit/rom'/></interface>");
 	assert_true(holds("count(//os/*) = 1 and //interface and not(//rom)"));
@@ -162,12 +153,11 @@ static void no_file_of_the_unit_is_named(void **state)
 	assert_true(holds("//kernel and //cmdline"));
 }
 
-static void the_variables_are_a_copy(void **state)
+static void the_variables_are_a_copy(void **)
 {
 	static const char plain[] = "<os><loader>/l</loader><nvram format='raw'>/v</nvram></os>";
 	static const char varstore[] =
 	    "<os><loader type='rom'>/l</loader><varstore path='/v.json'/></os>";
-	(void)state;
 	copy_of(plain, "");
 	assert_false(holds("//os/*"));
 	copy_of(varstore, "");
@@ -182,10 +172,9 @@ static void the_variables_are_a_copy(void **state)
 	assert_true(holds("//nvram = '/copy' and not(//source | //nvram/@type)"));
 }
 
-static void disks_are_only_read(void **state)
+static void disks_are_only_read(void **)
 {
 	xmlDoc *like = vt_xml_read("<disk><driver type='qcow2' cache='none' io='native'/></disk>");
-	(void)state;
 	how.selinux = true;
 	xmlNode *copy = copy_of("", "");
 	trial_add_disk(copy, &how, "/unit/a & b", xmlDocGetRootElement(like), true);
@@ -201,12 +190,11 @@ static void disks_are_only_read(void **state)
 	assert_true(holds("//disk and not(//source/seclabel)"));
 }
 
-static void a_guest_that_runs_reaches_nothing(void **state)
+static void a_guest_that_runs_reaches_nothing(void **)
 {
 	static const char *const cards[] = {"bridge",	 "network", "direct",  "user",
 					    "vhostuser", "mcast",   "ethernet"};
 	char card[256];
-	(void)state;
 	how.runs = true;
 	for (size_t i = 0; i < sizeof cards / sizeof cards[0]; i++) {
 		snprintf(card, sizeof card,
@@ -235,12 +223,11 @@ static void a_guest_that_runs_reaches_nothing(void **state)
 	assert_false(holds("//source | //log | //@persistent_state | //@action[. = 'dump']"));
 }
 
-static void a_chain_is_written_out(void **state)
+static void a_chain_is_written_out(void **)
 {
 	xmlDoc *like = vt_xml_read(
 	    "<disk type='volume'><driver cache='none'/><source/><target "
 	    "dev='sda'/><boot/><shareable/><mirror/><backingStore><source/></backingStore></disk>");
-	(void)state;
 	xmlNode *copy = copy_of("", "");
 	xmlNode *top = trial_add_image(copy, xmlDocGetRootElement(like), "/overlay", "qcow2");
 	xmlFreeDoc(like);

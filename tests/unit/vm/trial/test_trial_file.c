@@ -7,9 +7,8 @@
 #include "base/os/read_file.h"
 #include "vm/trial/launch.h"
 
-static int make_files(void **state)
+static int make_files(void **)
 {
-	(void)state;
 	scratch_make("printf new >source; printf old >taken; : >empty");
 	return 0;
 }
@@ -28,19 +27,17 @@ static void expect_text(const char *path, const char *expected)
 	assert_string_equal(text, expected);
 }
 
-static void a_copy_is_whole_or_absent(void **state)
+static void a_copy_is_whole_or_absent(void **)
 {
 	char text[16];
-	(void)state;
 	assert_false(copy("empty", "@/copy"));
 	assert_int_equal(vt_read_file(expand("@/copy"), text, sizeof text, NULL), -ENOENT);
 	assert_true(copy("source", "@/copy"));
 	expect_text("@/copy", "new");
 }
 
-static void a_file_that_exists_is_kept(void **state)
+static void a_file_that_exists_is_kept(void **)
 {
-	(void)state;
 	assert_false(copy("source", "@/taken"));
 	expect_text("@/taken", "old");
 	assert_false(copy("missing", "@/taken"));

@@ -24,11 +24,10 @@ static unsigned a_day_of(struct trial_record *r, enum trial_outcome outcome, lon
 	return trials;
 }
 
-static void a_success_lasts_an_hour_or_until_a_change(void **state)
+static void a_success_lasts_an_hour_or_until_a_change(void **)
 {
 	struct trial_record r = {.due_ms = 0};
 	long now_ms = 1;
-	(void)state;
 	assert_int_equal(a_day_of(&r, TRIAL_PASSED, &now_ms), 24);
 	assert_int_equal(a_day_of(&r, TRIAL_PASSED, &now_ms), 24);
 	assert_false(trial_is_due(&r, basis, r.due_ms - 1));
@@ -38,11 +37,10 @@ static void a_success_lasts_an_hour_or_until_a_change(void **state)
 	assert_false(trial_is_due(&r, (struct trial_basis){1, 3}, r.due_ms - 1));
 }
 
-static void a_failure_is_tried_again_until_one_succeeds(void **state)
+static void a_failure_is_tried_again_until_one_succeeds(void **)
 {
 	struct trial_record r = {.due_ms = 0};
 	long now_ms = 1;
-	(void)state;
 	assert_in_range(a_day_of(&r, TRIAL_FAILED, &now_ms), 30, 40);
 	assert_int_equal(a_day_of(&r, TRIAL_UNSURE, &now_ms), 24);
 	assert_int_equal(r.failure, TRIAL_COPY_FAILED);
@@ -73,9 +71,8 @@ static enum vt_ready_state verdict_on(enum trial_failure failure, bool allowed)
 	return verdict.state;
 }
 
-static void only_a_failed_trial_refuses_a_move(void **state)
+static void only_a_failed_trial_refuses_a_move(void **)
 {
-	(void)state;
 	assert_int_equal(verdict_on(TRIAL_NO_FAILURE, true), VT_READY_YES);
 	assert_int_equal(verdict_on(TRIAL_COPY_FAILED, true), VT_READY_NO);
 	assert_int_equal(verdict_on(TRIAL_COPY_FAILED, false), VT_READY_YES);
@@ -83,13 +80,12 @@ static void only_a_failed_trial_refuses_a_move(void **state)
 	assert_int_equal(verdict_on(TRIAL_MOVE_FAILED, false), VT_READY_DOUBT);
 }
 
-static void a_host_is_proven_until_it_changes(void **state)
+static void a_host_is_proven_until_it_changes(void **)
 {
 	const struct trial_result passed = {.outcome = TRIAL_PASSED};
 	const struct trial_result failed = {.outcome = TRIAL_FAILED};
 	const struct trial_result unsure = {.outcome = TRIAL_UNSURE};
 	struct trial_record r = {.failure = TRIAL_NO_FAILURE};
-	(void)state;
 	assert_false(trial_is_proven(&r, basis.host));
 	trial_conclude(&r, &passed, basis, 1000);
 	assert_true(trial_is_proven(&r, basis.host));
@@ -100,10 +96,9 @@ static void a_host_is_proven_until_it_changes(void **state)
 	assert_false(trial_is_proven(&r, basis.host));
 }
 
-static void a_long_reason_keeps_both_ends(void **state)
+static void a_long_reason_keeps_both_ends(void **)
 {
 	char said[4096], out[TRIAL_REASON];
-	(void)state;
 	trial_reason(out, "one\ntwo\n");
 	assert_string_equal(out, "one two");
 	trial_reason(out, "ended: 2026-01-31T03:00:00.149261Z qemu-kvm: no ROM of 2026-01-31");

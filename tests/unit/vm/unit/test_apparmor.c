@@ -27,9 +27,8 @@ static void put(const char *path, const char *text)
 	assert_int_equal(closed, 0);
 }
 
-static int setup(void **state)
+static int setup(void **)
 {
-	(void)state;
 	snprintf(dir, sizeof dir, "/tmp/vmtwin-apparmor-XXXXXX");
 	assert_non_null(mkdtemp(dir));
 	snprintf(profile, sizeof profile, "%s/usr.lib.libvirt.virt-aa-helper", dir);
@@ -38,10 +37,9 @@ static int setup(void **state)
 	return 0;
 }
 
-static int teardown(void **state)
+static int teardown(void **)
 {
 	char path[80];
-	(void)state;
 	unlink(local);
 	unlink(profile);
 	snprintf(path, sizeof path, "%s/local", dir);
@@ -51,16 +49,15 @@ static int teardown(void **state)
 
 static void wrote(int rc, const char *unit, const char *directory, const char *rules)
 {
-	struct vt_fail fail = {0};
+	struct vt_fail fail = {};
 	char text[1000];
 	assert_int_equal(apparmor_write(dir, unit, directory, &fail), rc);
 	assert_int_equal(vt_read_file(local, text, sizeof text, &fail), 0);
 	assert_string_equal(text, rules);
 }
 
-static void test_units_and_site(void **state)
+static void test_units_and_site(void **)
 {
-	(void)state;
 	wrote(1, "vm1", "/vm/1", "\"/vm/1/{,**}\" r, # vmtwin: unit vm1\n");
 	put(local,
 	    "/site/** r,\n\"/vm/1/{,**}\" r, # vmtwin: unit vm1\n# the end"); /* an editor left no
@@ -75,12 +72,11 @@ static void test_units_and_site(void **state)
 	wrote(0, "vm1", NULL, "/site/** r,\n# the end\n\"/vm/0/{,**}\" r, # vmtwin: unit vm\n");
 }
 
-static void test_units_at_once(void **state)
+static void test_units_at_once(void **)
 {
 	enum { UNITS = 12 };
 	char text[1000];
 	int gate[2], status;
-	(void)state;
 	assert_int_equal(pipe(gate), 0);
 	for (int i = 0; i < UNITS; i++) {
 		if (fork() != 0)
@@ -98,26 +94,23 @@ static void test_units_at_once(void **state)
 		assert_non_null(strstr(text, VT_WORD("unit vm%d\n", i)));
 }
 
-static void test_any_path(void **state)
+static void test_any_path(void **)
 {
-	(void)state;
 	wrote(1, "vm1", "/a b/[1]{x}*?^\"\\@#",
 	      "\"/a b/\\[1\\]\\{x\\}\\*\\?\\^\\\"\\\\@#/{,**}\" r, # vmtwin: unit vm1\n");
 }
 
-static void test_without_apparmor(void **state)
+static void test_without_apparmor(void **)
 {
-	struct vt_fail fail = {0};
-	(void)state;
+	struct vt_fail fail = {};
 	unlink(profile);
 	assert_int_equal(apparmor_write(dir, "vm1", "/vm/1", &fail), 0);
 	assert_int_equal(access(local, F_OK), -1);
 }
 
-static void test_denial_of_one_image(void **state)
+static void test_denial_of_one_image(void **)
 {
 	char folder[80], rules[128], text[256];
-	(void)state;
 	assert_int_equal(apparmor_drop_denial(dir, "1", "/a/base", NULL),
 			 0); /* it is not confined */
 	snprintf(folder, sizeof folder, "%s/libvirt", dir);
@@ -143,10 +136,9 @@ static void kept_taps(const char *path, const char *expected)
 }
 
 /* This process plays QEMU, with a /dev of its own. */
-static void test_taps_of_the_running_vm(void **state)
+static void test_taps_of_the_running_vm(void **)
 {
 	const char *folder = VT_WORD("%s/libvirt", dir), *path = VT_WORD("%s/libvirt-1", folder);
-	(void)state;
 	if (unshare(CLONE_NEWNS) < 0 || mount(NULL, "/", NULL, MS_REC | MS_PRIVATE, NULL) < 0 ||
 	    mount("none", "/dev", "tmpfs", 0, NULL) < 0)
 		skip();

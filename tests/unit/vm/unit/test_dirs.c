@@ -18,17 +18,15 @@ static void expect_modes(const char *before, const char *after)
 		    after)));
 }
 
-static void files_stay_as_private_as_they_were(void **state)
+static void files_stay_as_private_as_they_were(void **)
 {
-	(void)state;
 	expect_modes("700", "711 600 711 600");
 	expect_modes("750", "751 660 751 660");
 	expect_modes("755", "755 664 755 664");
 }
 
-static int make_directory(void **state)
+static int make_directory(void **)
 {
-	(void)state;
 	scratch_make("true");
 	return 0;
 }

@@ -50,9 +50,8 @@ static void refused(const char *change, const char *copy, const char *text)
 		fail_msg("%s", why.text);
 }
 
-static int make(void **state)
+static int make(void **)
 {
-	(void)state;
 	scratch_make("umask 022; mkdir -p at vm1/sub vm1/spare vm1/snapshots; cd vm1; $c base 1M;"
 		     "$c -F qcow2 -b @/vm1/base sub/top; cp sub/top raw; echo old >spare/vars.fd;"
 		     "echo live >@/vars.fd; echo \"" DOMAIN "\" >vm1.xml;"
@@ -61,11 +60,10 @@ static int make(void **state)
 	return 0;
 }
 
-static void in_place_keeps_the_identity(void **state)
+static void in_place_keeps_the_identity(void **)
 {
 	struct vm_saved saved;
 	struct vt_fail doubt;
-	(void)state;
 	assert_int_equal(prepare("mkdir tpm unused; ln -s host1 tpm/.copy", NULL, "vm1"), 0);
 	assert_true(holds("cmp sub/top ../vm1/sub/top; grep -q '<uuid>" UUID "' vm1.xml;"
 			  "grep -q 52:54:00:00:00:01 vm1.xml; test -e checkpoints/current;"
@@ -78,9 +76,8 @@ static void in_place_keeps_the_identity(void **state)
 	free(text);
 }
 
-static void a_renamed_vm_is_known_by_its_uuid(void **state)
+static void a_renamed_vm_is_known_by_its_uuid(void **)
 {
-	(void)state;
 	assert_int_equal(prepare(":", NULL, "erp"), 0);
 	assert_true(
 	    holds("test ! -e vm1.xml; grep -q '<name>erp<' snapshots/s.xml; grep -q '<uuid>" UUID
@@ -90,9 +87,8 @@ static void a_renamed_vm_is_known_by_its_uuid(void **state)
 	refused("sed -i s/2222/9999/ vm1.xml", NULL, "another UUID");
 }
 
-static void a_copy_shares_nothing(void **state)
+static void a_copy_shares_nothing(void **)
 {
-	(void)state;
 	assert_int_equal(prepare(":", "copy", "unknown"), 0);
 	assert_false(holds("grep -E '@/vm1|@/vars|<name>vm1|<uuid>" UUID
 			   "|00:00:01' copy.xml snapshots/s.xml"));
@@ -105,9 +101,8 @@ static void a_copy_shares_nothing(void **state)
 	assert_true(holds("cmp raw ../vm1/raw"));
 }
 
-static void a_snapshot_that_was_not_saved_yet(void **state)
+static void a_snapshot_that_was_not_saved_yet(void **)
 {
-	(void)state;
 	assert_int_equal(prepare("qemu-img create -q -f qcow2 -F qcow2 -b @/vm1/sub/top new; "
 				 "qemu-io -c 'write -q 0 512' new",
 				 "copy", "vm1"),
@@ -115,9 +110,8 @@ static void a_snapshot_that_was_not_saved_yet(void **state)
 	assert_true(holds("grep -q @/copy/new copy.xml"));
 }
 
-static void disks_get_the_present_defaults(void **state)
+static void disks_get_the_present_defaults(void **)
 {
-	(void)state;
 	assert_int_equal(prepare("sed -i \"s/<driver /&cache='none' /g; s/<target /&bus='virtio' "
 				 "/g;"
 				 "s/type='raw'/& io='threads'/\" vm1.xml",
@@ -128,9 +122,8 @@ static void disks_get_the_present_defaults(void **state)
 		  "grep -q 'raw. io=.threads./>' vm1.xml; grep -q '<iothreads>1<' vm1.xml"));
 }
 
-static void nothing_leads_out(void **state)
+static void nothing_leads_out(void **)
 {
-	(void)state;
 	assert_int_equal(prepare("ln -s @/vars.fd a; ln -s sub/../../vm1 b; mkfifo c; ln -s base d;"
 				 "ln -s @/vm1/base e; ln -s @/vm1 checkpoints; chmod u+s raw",
 				 "copy", "vm1"),
@@ -139,9 +132,8 @@ static void nothing_leads_out(void **state)
 			  "test $(readlink e) = @/copy/base; test ! -e @/vm1/current"));
 }
 
-static void refusals(void **state)
+static void refusals(void **)
 {
-	(void)state;
 	refused("rm vm1.xml", NULL, "cannot read vm1.xml");
 	refused("ln -sf @/vm1/vm1.xml .", NULL, "symbolic link");
 	refused("echo '<domain' >vm1.xml", NULL, "not a VM's definition");

@@ -27,13 +27,12 @@ static bool holds(const char *script)
 
 #define IS(kind) "diff -r -x unused -x " JOB_RECORD " vm " kind " >/dev/null"
 
-static void each_step(void **state)
+static void each_step(void **)
 {
 	const struct job_backup backup = {"a point", "vm1", "m", 86400};
 	struct vt_fail why;
 	char directory[64];
 	int steps = 0;
-	(void)state;
 	scratch_make("mkdir -p old/tpm new/tpm vm; for f in a m.xml z tpm/state .hidden; do "
 		     "echo old >old/$f; echo new >new/$f; done; touch old/only-old new/only-new");
 	snprintf(directory, sizeof directory, "%s/vm", top);

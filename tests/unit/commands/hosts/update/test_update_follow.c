@@ -23,14 +23,13 @@ static bool look_at_story(struct job *job)
 #define UPDATE_POLL_MS 0
 #include "commands/hosts/update/command.c" /* NOLINT(bugprone-suspicious-include): for follow() */
 
-static void no_answer_is_no_cancellation(void **state)
+static void no_answer_is_no_cancellation(void **)
 {
 	static struct pacemaker_state before = {.nodes = 2,
 						.node = {{.name = "a", .online = true},
 							 {.name = "b", .online = true}}};
 	const struct vt_update begun = {.step = VT_UPDATE_BEGIN, .host = "a", .due = LONG_MAX};
 	struct job job = {.self = "a", .other = "b", .crm = &before};
-	(void)state;
 	assert_int_equal(follow(&job, begun), EX_DONE);
 	assert_int_equal(looks, 3);
 }

@@ -8,9 +8,8 @@
 
 #define MAPPING(permissions, path) "7f00-7f10 " permissions " 00026000 fe:00 1234     " path "\n"
 
-static void only_replaced_code_of_a_package_counts(void **state)
+static void only_replaced_code_of_a_package_counts(void **)
 {
-	(void)state;
 	assert_true(update_is_replaced_code(
 	    MAPPING("r-xp", "/usr/lib/x86_64-linux-gnu/libc.so.6 (deleted)")));
 	assert_true(
@@ -23,10 +22,9 @@ static void only_replaced_code_of_a_package_counts(void **state)
 	assert_false(update_is_replaced_code(MAPPING("r-xp", "")));
 }
 
-static void a_wait_for_apt_ends_with_its_step(void **state)
+static void a_wait_for_apt_ends_with_its_step(void **)
 {
 	char text[VT_UPDATE_TEXT];
-	(void)state;
 	struct vt_update u = vt_update_read("1 host2 download 1w 900 2000 f1");
 	assert_string_equal(vt_update_value(&u, text), "1 host2 download 1w 900 2000 f1");
 	assert_non_null(

@@ -36,11 +36,10 @@ static char *rewrite(const char *xml, const char *const names[])
 	return fresh;
 }
 
-static void takes_what_is_written_to(void **state)
+static void takes_what_is_written_to(void **)
 {
 	struct adopt_sources s;
 	struct vt_fail fail;
-	(void)state;
 	assert_int_equal(sources(DOMAIN(">", DISK("file", "file='/a/1'",
 						  "") "<disk type='file' device='cdrom'><source "
 						      "file='/a/iso'/></disk>" DISK("file",
@@ -53,11 +52,10 @@ static void takes_what_is_written_to(void **state)
 	assert_string_equal(s.source[0].what, "vda");
 }
 
-static void finds_the_nvram(void **state)
+static void finds_the_nvram(void **)
 {
 	struct adopt_sources s;
 	struct vt_fail fail;
-	(void)state;
 	assert_int_equal(sources(DOMAIN("><nvram template='/t'>/n/vars</nvram>",
 					DISK("file", "file='/a/1'", "")),
 				 &s, &fail),
@@ -74,14 +72,13 @@ static void finds_the_nvram(void **state)
 }
 
 /* libvirt refuses a definition that has both such a loader and an NVRAM. */
-static void gives_a_stateless_loader_no_nvram(void **state)
+static void gives_a_stateless_loader_no_nvram(void **)
 {
 	static const char *const os[] = {
 	    " firmware='efi'><loader stateless='yes'/>",
 	    "><loader readonly='yes' type='pflash' stateless='yes'>/f</loader>",
 	    " firmware='efi'><loader type='rom'>/f</loader>",
 	};
-	(void)state;
 	for (size_t i = 0; i < sizeof os / sizeof os[0]; i++) {
 		char xml[512];
 		struct adopt_sources s;
@@ -96,13 +93,12 @@ static void gives_a_stateless_loader_no_nvram(void **state)
 }
 
 /* The guest's variables are in the firmware's own file then. */
-static void takes_a_loader_that_is_written_to(void **state)
+static void takes_a_loader_that_is_written_to(void **)
 {
 	const char *xml = DOMAIN("><loader readonly='no' type='pflash'>/a/f</loader>",
 				 DISK("file", "file='/a/1'", ""));
 	struct adopt_sources s;
 	struct vt_fail fail;
-	(void)state;
 	assert_int_equal(sources(xml, &s, &fail), 0);
 	assert_int_equal(s.count, 2);
 	assert_string_equal(s.source[1].path, "/a/f");
@@ -112,11 +108,10 @@ static void takes_a_loader_that_is_written_to(void **state)
 	free(fresh);
 }
 
-static void refuses_what_cannot_be_mirrored(void **state)
+static void refuses_what_cannot_be_mirrored(void **)
 {
 	struct adopt_sources s;
 	struct vt_fail fail;
-	(void)state;
 	assert_int_equal(sources(DOMAIN(">", "<disk type='block' device='lun'><source "
 					     "dev='/dev/x'/></disk>"),
 				 &s, &fail),
@@ -134,7 +129,7 @@ static void refuses_what_cannot_be_mirrored(void **state)
 	assert_int_equal(sources("", &s, &fail), -EINVAL);
 }
 
-static void rewrites_paths_and_cache(void **state)
+static void rewrites_paths_and_cache(void **)
 {
 	const char *xml =
 	    DOMAIN(" firmware='efi'>",
@@ -142,7 +137,6 @@ static void rewrites_paths_and_cache(void **state)
 			"") "<disk type='file' device='cdrom'><source file='/a/iso'/></disk>");
 	struct adopt_sources s;
 	struct vt_fail fail;
-	(void)state;
 	assert_int_equal(sources(xml, &s, &fail), 0);
 	char *fresh = rewrite(xml, ARGV("/a/1", "1", VARS, "vars"));
 	assert_non_null(fresh);
@@ -153,7 +147,7 @@ static void rewrites_paths_and_cache(void **state)
 	free(fresh);
 }
 
-static void takes_a_varstore_as_the_nvram(void **state)
+static void takes_a_varstore_as_the_nvram(void **)
 {
 	static const char *const xml[] =
 	    {DOMAIN("><loader type='rom'>/l</loader><varstore template='/t' path='/v.json'/>",
@@ -162,7 +156,6 @@ static void takes_a_varstore_as_the_nvram(void **state)
 	static const char *const path[] = {"/v.json", "/var/lib/libvirt/qemu/varstore/vm1.json"};
 	struct adopt_sources s;
 	struct vt_fail fail;
-	(void)state;
 	for (int i = 0; i < 2; i++) {
 		assert_int_equal(sources(xml[i], &s, &fail), 0);
 		assert_int_equal(s.count, 2);
@@ -174,11 +167,10 @@ static void takes_a_varstore_as_the_nvram(void **state)
 	}
 }
 
-static void takes_a_device_and_leaves_what_is_shared(void **state)
+static void takes_a_device_and_leaves_what_is_shared(void **)
 {
 	struct adopt_sources s;
 	struct vt_fail fail;
-	(void)state;
 	assert_int_equal(sources(DOMAIN(">", DISK("block", "dev='/dev/lun'", "<shareable/>")
 						 DISK("network", "protocol='rbd'", "")
 						     DISK("block", "dev='/dev/x'", "")),
@@ -188,9 +180,8 @@ static void takes_a_device_and_leaves_what_is_shared(void **state)
 	assert_string_equal(s.source[0].path, "/dev/x");
 }
 
-static void rewrites_a_snapshot(void **state)
+static void rewrites_a_snapshot(void **)
 {
-	(void)state;
 	char *fresh = rewrite("<domainsnapshot><memory snapshot='external' "
 			      "file='/a/memory'/><disks><disk name='vda' type='file'><driver "
 			      "type='qcow2'/><source file='/a/top'/></disk></disks>" DOMAIN(
@@ -213,10 +204,9 @@ static void keep_note(void *ctx, const char *text)
 	strcat(strcat(all, text), "\n");
 }
 
-static void names_what_is_left_behind(void **state)
+static void names_what_is_left_behind(void **)
 {
 	char notes[1000] = "";
-	(void)state;
 	adopt_xml_left_behind(
 	    NULL,
 	    DOMAIN(">",

@@ -29,9 +29,8 @@ static virDomainPtr web;
 static struct vt_fail why;
 static char unit[64];
 
-static int setup(void **state)
+static int setup(void **)
 {
-	(void)state;
 	scratch_make("mkdir pool unit; cd pool; $c base 1M; $c own 1M; $c ../unit/own 1M; "
 		     "$c -b base -F qcow2 clone; $c -b clone -F qcow2 snapshot; "
 		     "$c -o data_file=@/pool/raw split 1M; ln base second-name");
@@ -68,7 +67,7 @@ static int alone_beside(const char *xml)
 	return adopt_vm_check_files_unshared(&template, &files, &why);
 }
 
-static void a_template_is_in_use(void **state)
+static void a_template_is_in_use(void **)
 {
 	static const char *const users[] = {
 	    ON_FILE("pool/base"),
@@ -81,7 +80,6 @@ static void a_template_is_in_use(void **state)
 	    ON_VOLUME("pool", "base"),
 	    ON_VOLUME("pool", "snapshot"),
 	};
-	(void)state;
 	for (size_t i = 0; i < sizeof users / sizeof users[0]; i++)
 		if (alone_beside(users[i]) != -EBUSY)
 			fail_msg("not seen: %s", users[i]);
@@ -89,9 +87,8 @@ static void a_template_is_in_use(void **state)
 	assert_int_equal(alone_beside(ON_VOLUME("pool", "own")), 0);
 }
 
-static void what_a_clone_runs_with_counts(void **state)
+static void what_a_clone_runs_with_counts(void **)
 {
-	(void)state;
 	define(ON_FILE("pool/clone"));
 	assert_int_equal(virDomainCreate(web), 0);
 	assert_int_equal(alone_beside(ON_FILE("pool/own")), -EBUSY);
@@ -106,9 +103,8 @@ static bool is_same(const char *theirs, const char *ours)
 	return vm_is_same(web, &def, unit, unit);
 }
 
-static void a_namesake_is_known_by_its_images(void **state)
+static void a_namesake_is_known_by_its_images(void **)
 {
-	(void)state;
 	assert_true(is_same(ON_VOLUME("unit", "older"), ON_FILE("unit/own")));
 	assert_true(is_same(ON_VOLUME("pool", "own"), ON_FILE("pool/own")));
 	assert_true(is_same(ON_VOLUME("gone", "own"), ON_VOLUME("gone", "own")));
@@ -117,10 +113,9 @@ static void a_namesake_is_known_by_its_images(void **state)
 	assert_false(is_same(ON_FILE("pool/clone"), ON_FILE("pool/base")));
 }
 
-static void volumes_are_images_of_the_unit(void **state)
+static void volumes_are_images_of_the_unit(void **)
 {
 	const struct vt_disks walk = vt_disks_with_volumes(template.conn, unit, unit);
-	(void)state;
 	assert_int_equal(vm_disks_in_unit(expand(ON_VOLUME("unit", "own")), walk), 1);
 	assert_int_equal(vm_disks_in_unit(expand(ON_VOLUME("unit", "gone")), walk), -1);
 	assert_int_equal(vm_disks_in_unit(expand(ON_VOLUME("pool", "own")), walk), 0);

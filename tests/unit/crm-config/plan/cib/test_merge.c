@@ -57,9 +57,8 @@ static xmlDoc *parse(const char *inside)
 	return doc;
 }
 
-static int end(void **state)
+static int end(void **)
 {
-	(void)state;
 	xmlFreeDoc(current);
 	xmlFreeDoc(wanted);
 	xmlFree(dumped);
@@ -144,9 +143,8 @@ static void refuses(const char *is, const char *shall_be, const char *text)
 
 /* ---- resources ------------------------------------------------------------------------------- */
 
-static void test_new(void **state)
+static void test_new(void **)
 {
-	(void)state;
 	merges("", RESOURCES(VM(UNIT) MIRROR("")) CONSTRAINTS(ORDER("o", "")) PROPERTIES(
 		       "<cluster_property_set id='p'>" PAIR("p-a", "a",
 							    "1") "</cluster_property_set>"));
@@ -155,9 +153,8 @@ static void test_new(void **state)
 	assert_true(has("id=\"p-a\""));
 }
 
-static void test_values(void **state)
+static void test_values(void **)
 {
-	(void)state;
 	merges(RESOURCES(VM(UNIT META("m", "",
 				      PAIR("m-a", "priority", "5") PAIR("m-b", "old", "1")
 					  PAIR("m-r", "target-role", "Stopped")
@@ -172,9 +169,8 @@ static void test_values(void **state)
 	assert_string_equal(told, "");
 }
 
-static void test_set_in_order(void **state)
+static void test_set_in_order(void **)
 {
-	(void)state;
 	static const char operations[] = RESOURCES(
 	    VM("<operations><op id='o' name='stop' interval='0s' timeout='1s'/></operations>"));
 	merges(operations,
@@ -191,9 +187,8 @@ static void test_set_in_order(void **state)
 	assert_true(strstr(dumped, "</primitive>") < strstr(dumped, "<meta_attributes"));
 }
 
-static void test_set_with_a_rule(void **state)
+static void test_set_with_a_rule(void **)
 {
-	(void)state;
 	static const char ruled[] =
 	    META("m", "score='10'", NIGHT PAIR("m-a", "priority", "0") PAIR("m-b", "theirs", "1"));
 	char is[4096];
@@ -221,9 +216,8 @@ static void test_set_with_a_rule(void **state)
 		    has("id=\"r-a\" name=\"priority\" value=\"0\""));
 }
 
-static void test_several_sets(void **state)
+static void test_several_sets(void **)
 {
-	(void)state;
 	merges(RESOURCES(VM(UNIT META("m", "", PAIR("m-a", "priority", "10"))
 				META("n", "score='5'",
 				     PAIR("n-a", "priority", "0") PAIR("n-b", "old", "1")))),
@@ -232,9 +226,8 @@ static void test_several_sets(void **state)
 	assert_false(has("name=\"old\""));
 }
 
-static void test_set_of_somebody_else(void **state)
+static void test_set_of_somebody_else(void **)
 {
-	(void)state;
 	merges(RESOURCES("<primitive id='web' class='ocf' provider='heartbeat' type='x'>" META(
 		   "shared", "",
 		   PAIR("s-a", "priority", "0")
@@ -246,9 +239,8 @@ static void test_set_of_somebody_else(void **state)
 	assert_non_null(strstr(told, "set shared gives it priority=0;"));
 }
 
-static void test_value_of_somebody_else(void **state)
+static void test_value_of_somebody_else(void **)
 {
-	(void)state;
 	merges(RESOURCES("<primitive id='web' class='ocf' provider='heartbeat' type='x'>" META(
 		   "wm", "",
 		   PAIR("wm-a", "priority",
@@ -261,9 +253,8 @@ static void test_value_of_somebody_else(void **state)
 	assert_false(has("id-ref"));
 }
 
-static void test_operations(void **state)
+static void test_operations(void **)
 {
-	(void)state;
 	static const char want[] =
 	    RESOURCES(VM("<operations><op id='w1' name='monitor' interval='10s' timeout='30s'/><op "
 			 "id='w2' name='stop' interval='0s' timeout='90s'/></operations>"));
@@ -313,9 +304,8 @@ static void test_operations(void **state)
 	assert_true(has("enabled=\"false\"") && has("timeout=\"30s\"") && !has("record-pending"));
 }
 
-static void test_same_words_stay(void **state)
+static void test_same_words_stay(void **)
 {
-	(void)state;
 	merges(RESOURCES(VM(UNIT META("m", "",
 				      PAIR("m-a", "priority",
 					   "5")) "<operations><op id='a' name='stop' interval='0' "
@@ -328,17 +318,15 @@ static void test_same_words_stay(void **state)
 	assert_true(has("id=\"a\" name=\"stop\" interval=\"0\" timeout=\"90\""));
 }
 
-static void test_kind_changes(void **state)
+static void test_kind_changes(void **)
 {
-	(void)state;
 	merges(RESOURCES("<primitive id='power-host1' class='stonith' type='fence_a'/>"),
 	       RESOURCES("<primitive id='power-host1' class='stonith' type='fence_b'/>"));
 	assert_true(has("type=\"fence_b\"") && !has("fence_a"));
 }
 
-static void test_mirror_inside_its_clone(void **state)
+static void test_mirror_inside_its_clone(void **)
 {
-	(void)state;
 	merges(RESOURCES(MIRROR(META("c", "", PAIR("c-a", "clone-max", "3")))),
 	       RESOURCES(MIRROR(META("w", "", PAIR("w-a", "clone-max", "2")))));
 	assert_true(has("id=\"c-a\" name=\"clone-max\" value=\"2\""));
@@ -351,9 +339,8 @@ static void test_mirror_inside_its_clone(void **state)
 	assert_true(has("failure-timeout"));
 }
 
-static void test_no_longer_wanted(void **state)
+static void test_no_longer_wanted(void **)
 {
-	(void)state;
 	merges(RESOURCES(VM(UNIT) "<clone id='vm1-ping-clone'><primitive id='vm1-ping' class='ocf' "
 				  "provider='pacemaker' type='ping'/></clone><primitive id='web' "
 				  "class='ocf' provider='x' type='y'/>"),
@@ -364,9 +351,8 @@ static void test_no_longer_wanted(void **state)
 
 /* ---- constraints, levels, properties --------------------------------------------------------- */
 
-static void test_constraint_that_was_changed(void **state)
+static void test_constraint_that_was_changed(void **)
 {
-	(void)state;
 	static const char want[] =
 	    RESOURCES(VM("") MIRROR("")) CONSTRAINTS(COLOCATION("c", "INFINITY") ORDER("o", ""));
 	merges(RESOURCES(VM("") MIRROR(""))
@@ -391,9 +377,8 @@ static void test_constraint_that_was_changed(void **state)
 	assert_true(!has("id=\"other\"") && !has("id=\"more\""));
 }
 
-static void test_location_of_a_device_that_was_changed(void **state)
+static void test_location_of_a_device_that_was_changed(void **)
 {
-	(void)state;
 	merges(RESOURCES("<primitive id='p' class='stonith' type='f'/>")
 		   CONSTRAINTS("<rsc_location id='l' rsc='p' node='host1' score='-100'/>"),
 	       RESOURCES("<primitive id='p' class='stonith' type='f'/>")
@@ -401,9 +386,8 @@ static void test_location_of_a_device_that_was_changed(void **state)
 	assert_true(has("score=\"-INFINITY\"") && !has("-100"));
 }
 
-static void test_device_of_leases_off_other_hosts(void **state)
+static void test_device_of_leases_off_other_hosts(void **)
 {
-	(void)state;
 	static const char twin[] =
 	    RESOURCES("<primitive id='twin' class='stonith' type='fence_vmtwin'/>");
 	static const char is[] = RESOURCES(
@@ -419,9 +403,8 @@ static void test_device_of_leases_off_other_hosts(void **state)
 	assert_true(has("location-twin-hosts"));
 }
 
-static void test_constraints_of_others(void **state)
+static void test_constraints_of_others(void **)
 {
-	(void)state;
 	static const char others[] =
 	    "<rsc_colocation id='a' rsc='vm1' with-rsc='vm2' score='-INFINITY'/><rsc_order id='b' "
 	    "first='vm1' then='vm2'/><rsc_colocation id='a2' rsc='vm1' with-rsc='vm2-mirror-clone' "
@@ -441,9 +424,8 @@ static void test_constraints_of_others(void **state)
 
 /* The order of two units' starts is known by its id: gone from the unit's file, it goes; an
  * administrator's stays. */
-static void test_start_after(void **state)
+static void test_start_after(void **)
 {
-	(void)state;
 	static const char before[] = RESOURCES(VM("") MIRROR("")) CONSTRAINTS(
 	    "<rsc_order id='order-vm2-vm1-start_after' first='vm2' first-action='start' then='vm1' "
 	    "then-action='start' kind='Optional'/><rsc_order id='mine' first='vm2' "
@@ -455,9 +437,8 @@ static void test_start_after(void **state)
 	assert_true(has("order-vm1-vm9-start_after")); /* of vm9's file, which is not looked at */
 }
 
-static void test_rules_by_their_ids(void **state)
+static void test_rules_by_their_ids(void **)
 {
-	(void)state;
 	merges(RESOURCES(VM("") MIRROR("")) CONSTRAINTS(
 		   "<rsc_location id='location-vm1-mirror-clone-prefer' rsc='vm1-mirror-clone' "
 		   "node='host1' score='1'/><rsc_location id='location-vm1-mirror-clone-ping' "
@@ -469,9 +450,8 @@ static void test_rules_by_their_ids(void **state)
 	assert_true(has("id=\"mine\""));
 }
 
-static void test_levels(void **state)
+static void test_levels(void **)
 {
-	(void)state;
 	merges("<fencing-topology><fencing-level id='x' target='host1' index='1' "
 	       "devices='old'/><fencing-level id='y' target='host3' index='1' "
 	       "devices='theirs'/><fencing-level id='z' target='host2' index='1' "
@@ -489,9 +469,8 @@ static void test_levels(void **state)
 
 #define SET(id, more, pairs) \
 	"<cluster_property_set id='" id "' " more ">" pairs "</cluster_property_set>"
-static void test_properties(void **state)
+static void test_properties(void **)
 {
-	(void)state;
 	static const char want[] =
 	    PROPERTIES(SET("cib-bootstrap-options", "", PAIR("w-q", "no-quorum-policy", "stop")));
 	merges(PROPERTIES(
@@ -527,9 +506,8 @@ static void test_properties(void **state)
 
 /* On by default: nothing says so, but who has switched it off is contradicted, by the name that he
  * used. */
-static void test_fencing_is_on(void **state)
+static void test_fencing_is_on(void **)
 {
-	(void)state;
 	static const char want[] =
 	    PROPERTIES(SET("cib-bootstrap-options", "", PAIR("w-q", "no-quorum-policy", "stop")));
 	merges(PROPERTIES(SET("a", "", PAIR("a-s", "stonith-enabled", "false"))
@@ -552,9 +530,8 @@ static void test_fencing_is_on(void **state)
 
 /* ---- ids ------------------------------------------------------------------------------------- */
 
-static void test_clashes(void **state)
+static void test_clashes(void **)
 {
-	(void)state;
 	static const char want[] = RESOURCES(VM("") MIRROR("")) CONSTRAINTS(ORDER("o", ""));
 	refuses(RESOURCES(VM("") MIRROR(""))
 		    CONSTRAINTS("<rsc_order id='o' first='web' then='vm1'/>"),
@@ -587,9 +564,8 @@ static void test_clashes(void **state)
 	assert_true(has("id=\"mine\"") && has("first=\"web\""));
 }
 
-static void test_ids_that_are_only_names(void **state)
+static void test_ids_that_are_only_names(void **)
 {
-	(void)state;
 	static const char rule[] =
 	    "<rsc_location id='%s' rsc='%s'><rule id='r' score='1'><expression id='e' "
 	    "attribute='#uname' operation='eq' value='host1'/></rule></rsc_location>";
@@ -636,10 +612,9 @@ static void is_foreign(const char *resources, const char *text)
 	"type='drbd'><instance_attributes id='d-ia'>" PAIR("d-ia-r", "drbd_resource",        \
 							   name) "</instance_attributes></"  \
 								 "primitive></clone>"
-static void test_owned(void **state)
+static void test_owned(void **)
 {
 	struct config_owned o;
-	(void)state;
 	assert_int_equal(owns(RESOURCES(VM(UNIT) MIRROR("") PING
 					"<primitive id='vm10' class='ocf' provider='x' type='y'/>"),
 			      "vm1", &o),
@@ -664,9 +639,8 @@ static void test_owned(void **state)
 	config_owned_free(&o);
 }
 
-static void test_not_owned(void **state)
+static void test_not_owned(void **)
 {
-	(void)state;
 	is_foreign(RESOURCES("<primitive id='vm1' class='ocf' provider='heartbeat' type='vm'>" UNIT
 			     "</primitive>"),
 		   "be called vm1, but the cluster has a primitive");
@@ -709,9 +683,8 @@ static void test_not_owned(void **state)
 		   "but the cluster has a master");
 }
 
-static void test_taken_out(void **state)
+static void test_taken_out(void **)
 {
-	(void)state;
 	end(NULL);
 	current = parse(
 	    RESOURCES(VM(UNIT) MIRROR("") "<primitive id='web' class='ocf' "
@@ -733,9 +706,8 @@ static void test_taken_out(void **state)
 
 /* ---- sets ------------------------------------------------------------------------------------ */
 
-static void test_value_that_counts(void **state)
+static void test_value_that_counts(void **)
 {
-	(void)state;
 	end(NULL);
 	current = parse(PROPERTIES(
 	    SET("a", "score='5'",

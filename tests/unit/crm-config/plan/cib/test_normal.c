@@ -19,10 +19,9 @@ static struct config_lines lines_of(const char *xml)
 	return lines;
 }
 
-static void a_secret_is_compared_but_not_shown(void **state)
+static void a_secret_is_compared_but_not_shown(void **)
 {
 	char text[512] = "";
-	(void)state;
 	struct config_lines before = lines_of(DEVICE("a", "x")), after = lines_of(DEVICE("b", "y"));
 	FILE *out = fmemopen(text, sizeof text, "w");
 	config_lines_diff(out, &before, &after);

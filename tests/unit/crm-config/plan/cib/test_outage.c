@@ -47,10 +47,9 @@ static unsigned levels(const xmlDoc *doc)
 	return cib.levels;
 }
 
-static void it_needs_pauses_and_a_quorum_device(void **state)
+static void it_needs_pauses_and_a_quorum_device(void **)
 {
 	xmlDoc *doc = site();
-	(void)state;
 	assert_string_equal(configured(doc, true, false), "bmc");
 	assert_string_equal(configured(doc, true, true), "wait-bmc,bmc");
 	assert_string_equal(configured(doc, true, true), "wait-bmc,bmc");
@@ -60,13 +59,12 @@ static void it_needs_pauses_and_a_quorum_device(void **state)
 	xmlFreeDoc(doc);
 }
 
-static void a_device_that_is_asked_runs_one_action_at_a_time(void **state)
+static void a_device_that_is_asked_runs_one_action_at_a_time(void **)
 {
 	static const char kind[] = "instance_attributes", limit[] = "pcmk_action_limit";
 	xmlDoc *doc = site();
 	xmlNode *bmc = config_resource_of_id(config_section(doc, "resources"), "bmc"),
 		*twin = config_resource_of_id(config_section(doc, "resources"), "twin");
-	(void)state;
 	element_param(bmc, limit, "2");
 	element_param(twin, limit, "-1");
 	configured(doc, true, false);
@@ -81,10 +79,9 @@ static void a_device_that_is_asked_runs_one_action_at_a_time(void **state)
 	xmlFreeDoc(doc);
 }
 
-static void a_level_that_always_fails_does_not_count(void **state)
+static void a_level_that_always_fails_does_not_count(void **)
 {
 	xmlDoc *doc = site();
-	(void)state;
 	configured(doc, true, true);
 	assert_int_equal(levels(doc), 2);
 	assert_string_equal(cib.level[0].device[0], "bmc");

@@ -38,10 +38,9 @@ static void refused(const char *site, const char *text)
 	assert_non_null(strstr(why.text, text));
 }
 
-static int tidy(void **state)
+static int tidy(void **)
 {
 	char path[sizeof dir + 16];
-	(void)state;
 	snprintf(path, sizeof path, "%s/vm1.conf", dir);
 	unlink(path);
 	xmlFreeDoc(doc);
@@ -49,9 +48,8 @@ static int tidy(void **state)
 	return 0;
 }
 
-static void it_needs_no_unit_and_agrees_with_each(void **state)
+static void it_needs_no_unit_and_agrees_with_each(void **)
 {
-	(void)state;
 	assert_int_equal(load(FAST), 0);
 	assert_int_equal(model.site.token_ms, VT_FAST_TOKEN_MS);
 	assert_int_equal(load(HOSTS), 0);
@@ -69,13 +67,12 @@ static void it_needs_no_unit_and_agrees_with_each(void **state)
 	refused("hosts = a c\n", "those of the site's file are a and c");
 }
 
-static void a_fast_unit_can_become_a_normal_one(void **state)
+static void a_fast_unit_can_become_a_normal_one(void **)
 {
 	const struct vt_unitconf_value values[] = {{"directory", "/v/vm1"},
 						   {"hosts", "a b"},
 						   {"timing", "fast"}};
 	struct vt_unitconf conf;
-	(void)state;
 	assert_int_equal(vt_unitconf_build(&conf, "vm1", values, 3, "options", NULL), 0);
 	assert_int_equal(vt_unitconf_save(&conf, NULL, dir, NULL), 0);
 	assert_int_equal(vt_unitfile_set(dir, "vm1", "timing=normal", NULL), 1);
@@ -117,9 +114,8 @@ static const char *value(const char *id, const char *name)
 	return meta ? meta : config_pair_value(device, "instance_attributes", name);
 }
 
-static void twin_comes_last_and_the_others_get_a_short_try(void **state)
+static void twin_comes_last_and_the_others_get_a_short_try(void **)
 {
-	(void)state;
 	assert_int_equal(fall_back(FAST, ""), 0);
 	has_levels("a1=bmc a2=strip a3=twin b1=strip b2=twin ");
 	assert_string_equal(value("bmc", "pcmk_reboot_timeout"), "12s");
@@ -138,9 +134,8 @@ static void twin_comes_last_and_the_others_get_a_short_try(void **state)
 			 -EPERM);
 }
 
-static void the_last_resort_keeps_its_time(void **state)
+static void the_last_resort_keeps_its_time(void **)
 {
-	(void)state;
 	assert_int_equal(fall_back(HOSTS, ""), 0);
 	has_levels("");
 	assert_string_equal(value("bmc", "pcmk_reboot_timeout"), "");
@@ -162,9 +157,8 @@ static const char *hosts_after(const char *after)
 	return value("bmc", "pcmk_host_list");
 }
 
-static void a_wrong_bmc_needs_another_address(void **state)
+static void a_wrong_bmc_needs_another_address(void **)
 {
-	(void)state;
 	assert_string_equal(hosts_after(ONE_BMC("a", "192.0.2.1")), CONFIG_WRONG_BMC);
 	assert_string_equal(hosts_after(ONE_BMC("a", "192.0.2.2")), "a");
 }

@@ -17,10 +17,9 @@ static unsigned units, named; /* named 0: all */
 static bool bare;	      /* nothing of the units is put into the cluster */
 
 /* Defaults everywhere, a quorum device, fence_vmtwin, one unit. */
-static int safe(void **state)
+static int safe(void **)
 {
 	struct vt_fail fail = {.code = 0};
-	(void)state;
 	assert_int_equal(config_corosync_parse(&corosync,
 					       "nodelist {\nnode {\nname: host1\nring0_addr: "
 					       "10.0.0.1\n}\n"
@@ -119,11 +118,10 @@ static void add_power(const char *victim)
 	snprintf(d->hosts, sizeof d->hosts, "%s", victim);
 }
 
-static void test_sums(void **state)
+static void test_sums(void **)
 {
 	char text[CONFIG_SECONDS_TEXT];
 	struct config_sum s = {.ms = 0};
-	(void)state;
 	assert_string_equal(config_seconds(0, text), "0");
 	assert_string_equal(config_seconds(10, text), "0.01");
 	assert_string_equal(config_seconds(3600, text), "3.6");
@@ -137,7 +135,7 @@ static void test_sums(void **state)
 	assert_int_equal(s.ms, 1602);
 }
 
-static void test_times(void **state)
+static void test_times(void **)
 {
 	static const struct {
 		const char *text;
@@ -155,7 +153,6 @@ static void test_times(void **state)
 					  "1s2",    "100milliseconds",
 					  "1month", "2us"};
 	uint32_t ms = 0;
-	(void)state;
 	for (size_t i = 0; i < sizeof good / sizeof good[0]; i++) {
 		assert_true(vt_time_parse(good[i].text, &ms));
 		assert_int_equal(ms, good[i].ms);
@@ -177,9 +174,8 @@ static void test_times(void **state)
 	assert_false(config_delay_base_ok("host1:x"));
 }
 
-static void test_safe(void **state)
+static void test_safe(void **)
 {
-	(void)state;
 	assert_true(clean());
 	assert_int_equal(says(FINDING_OK,
 			      "lease_ms 30 + token 3 + consensus 3.6 + quorum.device.sync_timeout "
@@ -188,9 +184,8 @@ static void test_safe(void **state)
 }
 
 /* One millisecond less is refused; each delay counts; stonith-timeout where none is given. */
-static void test_fence_timeout(void **state)
+static void test_fence_timeout(void **)
 {
-	(void)state;
 	cib.device[0].reboot_ms = 72659;
 	assert_int_equal(says(FINDING_ERROR,
 			      "pcmk_reboot_timeout of twin = 72.659 s, but fencing takes at least"),
@@ -216,9 +211,8 @@ static void test_fence_timeout(void **state)
 }
 
 /* The advised lease is the longest that fits. */
-static void test_advice(void **state)
+static void test_advice(void **)
 {
-	(void)state;
 	cib.device[0].reboot_ms = cib.device[0].off_ms = 0;
 	assert_int_equal(says(FINDING_ERROR, "pcmk_reboot_timeout=73s`, or lease_ms = 17000 in"),
 			 1);
@@ -238,9 +232,8 @@ static void test_advice(void **state)
 	assert_int_equal(found.errors, 3);
 }
 
-static void test_lease(void **state)
+static void test_lease(void **)
 {
-	(void)state;
 	corosync.device_timeout_ms = 17000; /* 20.4 + 3 s against 27; hanging: 6.6 + 17 + 3 s */
 	assert_true(clean());
 	snprintf(corosync.heuristics, sizeof corosync.heuristics, "sync");
@@ -278,9 +271,8 @@ static void test_lease(void **state)
 			 1);
 }
 
-static void test_totem(void **state)
+static void test_totem(void **)
 {
-	(void)state;
 	corosync.consensus_ms = 3599;
 	assert_int_equal(says(FINDING_ERROR, "consensus = 3.599 s < 1.2 x token 3 = 3.6 s"), 1);
 	corosync.consensus_ms = 3600;
@@ -291,10 +283,9 @@ static void test_totem(void **state)
 	assert_int_equal(says(FINDING_WARNING, "token = 10.001 s > 10 s"), 1);
 }
 
-static void test_sides(void **state)
+static void test_sides(void **)
 {
 	struct vt_fail fail = {.code = 0};
-	(void)state;
 	two_node();
 	units = 2;
 	unit[0].allow_unfenced = true;
@@ -317,9 +308,8 @@ static void test_sides(void **state)
 	assert_int_equal(says(FINDING_ERROR, "witness tcp:10.0.0.2:80 is ring0_addr of host2"), 1);
 }
 
-static void test_present(void **state)
+static void test_present(void **)
 {
-	(void)state;
 	cib.stonith_enabled = false;
 	assert_int_equal(says(FINDING_ERROR, "stonith-enabled = false"), 1);
 	unit[0].allow_unfenced = true;
@@ -339,9 +329,8 @@ static void test_present(void **state)
 	assert_true(clean());
 }
 
-static void test_levels(void **state)
+static void test_levels(void **)
 {
-	(void)state;
 	add_power("host1");
 	add_power("host2");
 	cib.levels = 4;
@@ -377,9 +366,8 @@ static void test_levels(void **state)
 }
 
 /* Power first, fence_vmtwin if that fails: only levels say so. */
-static void test_order(void **state)
+static void test_order(void **)
 {
-	(void)state;
 	units = 2;
 	add_power("host1");
 	assert_int_equal(says(FINDING_WARNING, "fence devices of host1: power-host1 and twin "
@@ -406,9 +394,8 @@ static void test_order(void **state)
 	assert_true(clean());
 }
 
-static void test_duel(void **state)
+static void test_duel(void **)
 {
-	(void)state;
 	two_node();
 	cib.devices = 0;
 	add_power("host1");
@@ -452,14 +439,13 @@ static void test_duel(void **state)
 
 /* fence_vmtwin has off and reboot alone; a power device may have more, but none that switches
  * nothing off. */
-static void test_actions(void **state)
+static void test_actions(void **)
 {
 	static const char *const idle[] = {"on",	   "enable",	  "status",   "monitor",
 					   "list",	   "list-status", "metadata", "meta-data",
 					   "validate-all", "start",	  "stop",     "manpage",
 					   "unfence",	   "Status"};
 	static const char *const real[] = {"off", "reboot", "OFF", "cycle", "diag"};
-	(void)state;
 	cib.devices = 0;
 	add_power("host1");
 	add_power("host2");
@@ -483,10 +469,9 @@ static void test_actions(void **state)
 	assert_int_equal(says(FINDING_ERROR, "pcmk_off_action = 'cycle' of twin: anything but"), 1);
 }
 
-static void test_host(void **state)
+static void test_host(void **)
 {
 	struct vt_fail fail = {.code = 0};
-	(void)state;
 	cib.others = 2;
 	snprintf(cib.other, sizeof cib.other, "web");
 	snprintf(cib.fence_reaction, sizeof cib.fence_reaction, "panic");
@@ -528,9 +513,8 @@ static void test_host(void **state)
 	assert_true(clean());
 }
 
-static void test_operations(void **state)
+static void test_operations(void **)
 {
-	(void)state;
 	cib.resources = 2;
 	cib.resource[0] = (struct config_resource){.id = "m",
 						   .unit = "vm1",
@@ -581,10 +565,9 @@ static void test_operations(void **state)
 
 /* A unit of DRBD has neither lease nor data link, and its VM doesn't name it; fence_vmtwin can't
  * judge it. */
-static void test_drbd(void **state)
+static void test_drbd(void **)
 {
 	struct vt_fail fail = {.code = 0};
-	(void)state;
 	assert_int_equal(vt_unitconf_parse(&unit[0], "vm1",
 					   "directory = /a/b\nhosts = host1 host2\nstorage = "
 					   "drbd\nlease_ms = 6000\n",
@@ -641,7 +624,7 @@ static void test_drbd(void **state)
 }
 
 /* Nothing unsafe, but nothing that fails over either. */
-static void test_halts(void **state)
+static void test_halts(void **)
 {
 	static const char *const text[CONFIG_HALTS] =
 	    {[CONFIG_HALT_MAINTENANCE] = "`pcs property set maintenance-mode=false`",
@@ -650,7 +633,6 @@ static void test_halts(void **state)
 	     [CONFIG_HALT_UNPROMOTED] = "target-role = Unpromoted in rsc_defaults",
 	     [CONFIG_HALT_UNMANAGED] = "`pcs resource defaults update is-managed=`",
 	     [CONFIG_HALT_DEFAULT_MAINTENANCE] = "`pcs resource defaults update maintenance=`"};
-	(void)state;
 	for (int i = 0; i < CONFIG_HALTS; i++) {
 		cib.halt[i] = true;
 		assert_int_equal(says(FINDING_WARNING, text[i]), 1);
@@ -670,9 +652,8 @@ static void test_halts(void **state)
 	assert_int_equal(found.errors, 0);
 }
 
-static void test_bans(void **state)
+static void test_bans(void **)
 {
-	(void)state;
 	units = 2;
 	cib.resources = 2;
 	cib.resource[0] =
@@ -713,9 +694,8 @@ static void test_bans(void **state)
 	assert_true(clean());
 }
 
-static void test_bound(void **state)
+static void test_bound(void **)
 {
-	(void)state;
 	cib.resources = 1;
 	cib.resource[0] = (struct config_resource){.id = "v",
 						   .unit = "vm1",
@@ -739,9 +719,8 @@ static void test_bound(void **state)
 	assert_int_equal(says(FINDING_ERROR, "v and c"), 0);
 }
 
-static void test_applied(void **state)
+static void test_applied(void **)
 {
-	(void)state;
 	bare = true;
 	assert_int_equal(says(FINDING_WARNING, "unit vm1 is not applied yet"), 1);
 	assert_int_equal(says(FINDING_WARNING, "`vmtwin protect vm1`"), 1);
@@ -754,9 +733,8 @@ static void test_applied(void **state)
 	assert_true(clean());
 }
 
-static void test_device(void **state)
+static void test_device(void **)
 {
-	(void)state;
 	corosync.device_timeout_ms = 10000;
 	corosync.device_sync_ms = 10000;
 	assert_true(clean());
@@ -786,9 +764,8 @@ static void test_device(void **state)
 }
 
 /* More findings than fit are still counted, and the worst are kept. */
-static void test_full(void **state)
+static void test_full(void **)
 {
-	(void)state;
 	judge();
 	for (unsigned i = 0; i < CONFIG_FINDINGS_MAX; i++)
 		report_finding(&found, FINDING_OK, "fine");

@@ -4,7 +4,7 @@
 
 #include "crm-config/plan/cluster/parts.h"
 
-static void only_the_same_warning_is_folded(void **state)
+static void only_the_same_warning_is_folded(void **)
 {
 	static const struct vt_unitconf units[] = {{.name = "vm1", .domain = "vm1"},
 						   {.name = "vm10", .domain = "Web"},
@@ -13,7 +13,6 @@ static void only_the_same_warning_is_folded(void **state)
 	const struct config_facts facts = {.unit = units, .units = 3};
 	bool folded[CONFIG_FINDINGS_MAX] = {false};
 	char names[CONFIG_TEXT_MAX];
-	(void)state;
 	report_finding(&found, FINDING_WARNING, "vm1: network a of vm1 is NAT");
 	report_finding(&found, FINDING_WARNING, "vm2: network b of vm2 is NAT");
 	report_finding(&found, FINDING_ERROR, "vm2: network a of vm2 is NAT");

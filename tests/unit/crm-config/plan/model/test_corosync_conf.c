@@ -23,9 +23,8 @@ static int parse(const char *text)
 	return config_corosync_parse(&conf, text, "f", &fail);
 }
 
-static void test_defaults(void **state)
+static void test_defaults(void **)
 {
-	(void)state;
 	assert_int_equal(parse(""), 0);
 	assert_int_equal(conf.real_token_ms, 3000);
 	assert_int_equal(conf.consensus_ms, 3600);
@@ -37,9 +36,8 @@ static void test_defaults(void **state)
 	assert_int_equal(conf.node_count, 0);
 }
 
-static void test_two_hosts(void **state)
+static void test_two_hosts(void **)
 {
-	(void)state;
 	assert_int_equal(parse("# comment: {\n\r\ntotem {\n\ttoken: 5000\r\n  interface {\n "
 			       "ringnumber: 0\n token: 1\n}\n}\n"
 			       "nodelist {\n" NODE(1) NODE(2) "}\n" VOTES "two_node: 1\n}\n"),
@@ -61,18 +59,16 @@ static void test_two_hosts(void **state)
 	assert_false(t.device);
 }
 
-static void test_wait_for_all_off(void **state)
+static void test_wait_for_all_off(void **)
 {
-	(void)state;
 	assert_int_equal(parse(VOTES "two_node: 1\nwait_for_all: 0\n}\n"), 0);
 	assert_int_equal(conf.wait_for_all, 0);
 	assert_int_equal(parse(VOTES "wait_for_all: 0\ntwo_node: 1\n}\n"), 0);
 	assert_int_equal(conf.wait_for_all, 0);
 }
 
-static void test_device(void **state)
+static void test_device(void **)
 {
-	(void)state;
 	assert_int_equal(parse("nodelist {\n" NODE(1) NODE(2) "}\n" VOTES DEVICE "}\n"), 0);
 	assert_true(conf.device);
 	assert_int_equal(conf.device_votes, 1);
@@ -89,9 +85,8 @@ static void test_device(void **state)
 
 /* The third node's coefficient; expected_votes that make each host quorate alone; no votequorum at
  * all. */
-static void test_quorum(void **state)
+static void test_quorum(void **)
 {
-	(void)state;
 	assert_int_equal(parse("nodelist {\n" NODE(1) NODE(2) NODE(3) NODE(4) "}\n" VOTES "}\n"),
 			 0);
 	assert_int_equal(conf.real_token_ms, 3000 + 2 * 650);
@@ -112,9 +107,8 @@ static void test_quorum(void **state)
 	assert_false(config_corosync_both_quorate(&conf));
 }
 
-static void test_last_counts(void **state)
+static void test_last_counts(void **)
 {
-	(void)state;
 	assert_int_equal(parse("totem {\ntoken: 1000\ntoken: 2000\nconsensus: 2500\n}\ntotem "
 			       "{\ntoken: 4000\n}\n"),
 			 0);
@@ -131,7 +125,7 @@ static void test_last_counts(void **state)
 	assert_non_null(config_corosync_node(&conf, "alpha"));
 }
 
-static void test_corrupt(void **state)
+static void test_corrupt(void **)
 {
 	static const struct {
 		const char *text, *says;
@@ -165,7 +159,6 @@ static void test_corrupt(void **state)
 	    {"quorum {\nprovider: a-name-that-is-longer-than-any-provider\n}\n",
 	     "f:2: the value is too long"},
 	};
-	(void)state;
 	for (size_t i = 0; i < sizeof bad / sizeof bad[0]; i++) {
 		assert_int_equal(parse(bad[i].text), -EINVAL);
 		assert_int_equal(fail.code, -EINVAL);
@@ -174,10 +167,9 @@ static void test_corrupt(void **state)
 	}
 }
 
-static void test_corrupt_long(void **state)
+static void test_corrupt_long(void **)
 {
 	char text[4096];
-	(void)state;
 	memset(text, 'x', sizeof text);
 	text[sizeof text - 1] = '\0';
 	assert_int_equal(parse(text), -EINVAL);

@@ -47,11 +47,10 @@ static void has(const char *text, const char *part)
 		fail_msg("'%s' is not in '%s'", part, text ? text : "(null)");
 }
 
-static void test_times(void **state)
+static void test_times(void **)
 {
 	uint64_t ms = 0;
 	char text[32];
-	(void)state;
 	assert_true(safekit_time_parse("24", 3600000, &ms) && ms == 86400000);
 	assert_true(safekit_time_parse(" 24 h ", 1, &ms) && ms == 86400000);
 	assert_true(safekit_time_parse("1h30min", 1, &ms) && ms == 5400000);
@@ -72,9 +71,8 @@ static void test_times(void **state)
 	assert_string_equal(vt_duration_spell(1, text), "1s");
 }
 
-static void test_long_times(void **state)
+static void test_long_times(void **)
 {
-	(void)state;
 	assert_int_equal(import_with("", "timeout='8s'", ""), 0);
 	has(result.conf, "token_ms = 8000\n");
 	safekit_result_free(&result);
@@ -87,9 +85,8 @@ static void test_long_times(void **state)
 	safekit_result_free(&result);
 }
 
-static void test_macros(void **state)
+static void test_macros(void **)
 {
-	(void)state;
 	assert_int_equal(import("<macro name='A' value='%B%x%B%'/><macro name='B' "
 				"value='%VM_NAME%'/><macro name='VM_NAME' value='v'/><service "
 				"mode='mirror'><rfs><replicated "
@@ -104,9 +101,8 @@ static void test_macros(void **state)
 	has(fail.text, "f:1: mode: the macro '%MODE%' is not defined");
 }
 
-static void test_nothing_gets_in(void **state)
+static void test_nothing_gets_in(void **)
 {
-	(void)state;
 	assert_int_equal(import_with("defaultprim='host1&#10;allow_unfenced = yes'", "", ""),
 			 -EINVAL);
 	has(fail.text, "a control character in the value");

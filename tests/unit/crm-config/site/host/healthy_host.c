@@ -91,10 +91,9 @@ void good_domain(struct host_domain *d)
 					 .writable = true};
 }
 
-int well(void **state)
+int well(void **)
 {
 	struct vt_fail fail = {.code = 0};
-	(void)state;
 	assert_int_equal(
 	    config_corosync_parse(&corosync,
 				  "totem {\ncrypto_cipher: aes256\ncrypto_hash: sha256\n}\n"

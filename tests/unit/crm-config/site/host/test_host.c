@@ -3,7 +3,7 @@
  * hosts beside each other. */
 #include "tests/unit/crm-config/site/host/healthy_host.h"
 
-static void test_well(void **state)
+static void test_well(void **)
 {
 	static const char *const said[] =
 	    {"versions: Pacemaker 2.1.5, corosync 3.1.7, libvirt 9.0.0, QEMU 7.2.9",
@@ -28,7 +28,6 @@ static void test_well(void **state)
 	     "disk vda of domain vm1: cache='none'",
 	     "machine type of domain vm1 = pc-q35-7.2",
 	     "unit file of vm1: the same on host2"};
-	(void)state;
 	judge();
 	show();
 	assert_int_equal(found.errors + found.warnings, 0);
@@ -41,9 +40,8 @@ static void test_well(void **state)
 }
 
 /* Nothing was found out: nothing is said of it, but for what is missing without doubt. */
-static void test_untold(void **state)
+static void test_untold(void **)
 {
-	(void)state;
 	memset(&host, 0, sizeof host);
 	peer.facts = NULL;
 	text(host.own.version[HOST_PACEMAKER], "2.1.5");

@@ -5,9 +5,8 @@
 #include "crm-config/site/host/parts.h"
 
 /* A card that is switched off has no readable carrier. */
-static int make_interfaces(void **state)
+static int make_interfaces(void **)
 {
-	(void)state;
 	scratch_make("i() { mkdir $1; echo 1 >$1/ifindex; echo $4 >$1/iflink; touch $1/$2; [ $3 = "
 		     "off ] || echo $3 >$1/carrier; };"
 		     "b() { n=$1; shift; mkdir -p $n/brif; echo 0x1003 >$n/flags; for p; do touch "
@@ -21,7 +20,7 @@ static int make_interfaces(void **state)
 	return 0;
 }
 
-static void only_uplinks_count(void **state)
+static void only_uplinks_count(void **)
 {
 	static const struct {
 		const char *name;
@@ -34,18 +33,16 @@ static void only_uplinks_count(void **state)
 		     {"tagged", HOST_UPLINK_DEAD}, {"wire", HOST_UPLINK_DEAD},
 		     {"down", HOST_UPLINK_DEAD},   {"dead", HOST_UPLINK_DEAD},
 		     {"vlan", HOST_UPLINK_DEAD},   {"cut", HOST_UPLINK_DEAD}};
-	(void)state;
 	for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++)
 		if (host_uplink_of(top, cases[i].name) != cases[i].uplink)
 			fail_msg("%s is judged %d", cases[i].name,
 				 host_uplink_of(top, cases[i].name));
 }
 
-static void a_bridge_is_isolated_on_both_hosts_or_on_none(void **state)
+static void a_bridge_is_isolated_on_both_hosts_or_on_none(void **)
 {
 	const struct vt_surroundings here = {.isolated = "dmz br0"};
 	char bridge[sizeof here.isolated];
-	(void)state;
 	assert_false(
 	    vt_find_unwired(&here,
 			    &(struct vt_surroundings){.wired = "br01", .isolated = "dmz br0"},

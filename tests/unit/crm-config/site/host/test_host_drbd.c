@@ -143,10 +143,9 @@ static void test_well(void **state)
 }
 
 /* Beside a mirrored unit what that one needs is asked for. */
-static void test_mixed(void **state)
+static void test_mixed(void **)
 {
 	struct vt_fail fail = {.code = 0};
-	(void)state;
 	assert_int_equal(vt_unitconf_parse(&unit[1], "vm2",
 					   "directory = /var/lib/libvirt/images/vm2\nhosts = host1 "
 					   "host2\nport = 7791\n",
@@ -220,7 +219,7 @@ static void test_module(void **state)
 }
 
 /* With several rings 9 is meant; 8.4 with its own file works, on one of them. */
-static void test_rings(void **state)
+static void test_rings(void **)
 {
 	on_drbd("ring1 = 10.1.0.1 10.1.0.2\n");
 	file_for(CONFIG_DRBD_8_4);
@@ -232,7 +231,6 @@ static void test_rings(void **state)
 	volume->meta = HOST_META_9;
 	judge();
 	assert_int_equal(found.errors + found.warnings, 0);
-	(void)state;
 }
 
 static void test_file(void **state)
@@ -394,10 +392,9 @@ static void test_domain(void **state)
 
 /* ---- what is read ---------------------------------------------------------------------------- */
 
-static void test_status_9(void **state)
+static void test_status_9(void **)
 {
 	static struct host_drbd d;
-	(void)state;
 	host_status_parse(
 	    &d, "mail node-id:1 role:Secondary suspended:no\n"
 		"    force-io-failures:no\n"
@@ -427,10 +424,9 @@ static void test_status_9(void **state)
 	assert_string_equal(d.resource[1].peer_disk, "DUnknown");
 }
 
-static void test_status_8(void **state)
+static void test_status_8(void **)
 {
 	static struct host_drbd d;
-	(void)state;
 	host_status_parse(&d,
 			  "vm1 role:Secondary suspended:no\n"
 			  "    write-ordering:drain\n"
@@ -460,12 +456,11 @@ static void test_status_8(void **state)
 	assert_int_equal(d.resources, 0);
 }
 
-static void test_status_full(void **state)
+static void test_status_full(void **)
 {
 	static struct host_drbd d;
 	static char many[8192];
 	size_t len = 0;
-	(void)state;
 	for (int i = 0; i < HOST_RESOURCES_MAX; i++)
 		len += (size_t)snprintf(many + len, sizeof many - len,
 					"r%d role:Primary\n  disk:UpToDate\n", i);
@@ -477,10 +472,9 @@ static void test_status_full(void **state)
 	assert_string_equal(d.resource[HOST_RESOURCES_MAX - 1].disk, "UpToDate");
 }
 
-static void test_versions(void **state)
+static void test_versions(void **)
 {
 	char version[HOST_VERSION_MAX], said[32];
-	(void)state;
 	host_version_of("version: 8.4.11 (api:1/proto:86-101)\nsrcversion: ABCDEF\n\n 0: "
 			"cs:Connected ro:Primary/Secondary ds:UpToDate/UpToDate C r-----\n",
 			version);
@@ -498,13 +492,12 @@ static void test_versions(void **state)
 	assert_string_equal(said, "");
 }
 
-static void test_disks(void **state)
+static void test_disks(void **)
 {
 	static uint8_t block[HOST_META_BYTES];
 	static const uint8_t magic[] = {0x83, 0x74, 0x02, 0x6b};
 	static const char mounts[] = "rubbish\n3 1 253:4 / /srv/a\\040b rw - ext4 /dev/dm-4 rw\n";
 	char dir[16];
-	(void)state;
 	assert_int_equal(host_meta_of(block), HOST_META_NONE);
 	memcpy(block + 60, magic, sizeof magic);
 	assert_int_equal(host_meta_of(block), HOST_META_8);
@@ -522,7 +515,7 @@ static void test_disks(void **state)
 	assert_false(host_is_swap("Filename\tType\n", ""));
 }
 
-static void test_facts(void **state)
+static void test_facts(void **)
 {
 	struct vt_fail fail = {.code = 0};
 	static struct host_facts f;
@@ -534,7 +527,6 @@ static void test_facts(void **state)
 		     {"definition.vm1 = 0123456789abcdef\n",
 		      "the value is too long: 'definition.vm1'"},
 		     {"definition.vm1 = 1\ndefinition.vm1 = 1\n", "given twice"}};
-	(void)state;
 	assert_int_equal(host_facts_parse(&f,
 					  "facts = 1\nhost = a\nversion.drbd = "
 					  "none\nversion.drbd-utils = 9.22.0\ndisk.vm1 = 4096\n"

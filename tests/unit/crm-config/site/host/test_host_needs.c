@@ -26,7 +26,7 @@ static void needs(enum def_need_kind kind, const char *name)
 	assert_string_equal(parsed.need[0].name, name);
 }
 
-static void test_devices(void **state)
+static void test_devices(void **)
 {
 	static const struct {
 		const char *xml;
@@ -134,7 +134,6 @@ static void test_devices(void **state)
 	     "managed='yes'/></source></disk>",
 	     DEF_PROGRAM, "qemu-pr-helper"},
 	};
-	(void)state;
 	for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
 		parse("", cases[i].xml);
 		needs(cases[i].kind, cases[i].name);
@@ -156,7 +155,7 @@ static void test_devices(void **state)
 	assert_int_equal(parsed.needs, 0);
 }
 
-static void test_tpm(void **state)
+static void test_tpm(void **)
 {
 	static const char *const cases[][2] = {
 	    {"<tpm model='tpm-crb'><backend type='emulator' version='2.0'/></tpm>",
@@ -165,7 +164,6 @@ static void test_tpm(void **state)
 	     "/tpm'/></backend></tpm>",
 	     DIRECTORY "/tpm"},
 	};
-	(void)state;
 	for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
 		parse("", cases[i][0]);
 		assert_int_equal(parsed.needs, 2);
@@ -176,10 +174,9 @@ static void test_tpm(void **state)
 	}
 }
 
-static void test_firmware(void **state)
+static void test_firmware(void **)
 {
 	static const char standard[] = "/var/lib/libvirt/qemu/nvram/vm1_VARS.fd";
-	(void)state;
 	parse("<os firmware='efi'/>", "");
 	needs(DEF_NVRAM, standard);
 	parse("<os><nvram>/srv/vars</nvram></os>", "");
@@ -200,10 +197,9 @@ static void test_firmware(void **state)
 	assert_int_equal(parsed.needs, 3);
 }
 
-static void test_a_doubt_is_settled_alone(void **state)
+static void test_a_doubt_is_settled_alone(void **)
 {
 	char out[VT_READY_TEXT];
-	(void)state;
 	parse("<metadata><tried xmlns='urn:vmtwin:tried'>lease</tried></metadata>",
 	      "<lease/><audio type='alsa'/><audio type='jack'/>");
 	assert_null(host_doubt_text(&parsed, &parsed.need[0], "vm1", out));
@@ -211,9 +207,8 @@ static void test_a_doubt_is_settled_alone(void **state)
 			       "'<tried>lease audio/@type=jack</tried>'"));
 }
 
-static void test_too_many(void **state)
+static void test_too_many(void **)
 {
-	(void)state;
 	memset(&parsed, 0, sizeof parsed);
 	for (int i = 0; i < HOST_NEEDS_MAX + 1; i++) {
 		char name[16];
@@ -231,7 +226,7 @@ static void test_too_many(void **state)
 
 /* ---- looked up ------------------------------------------------------------------------------- */
 
-static void test_look(void **state)
+static void test_look(void **)
 {
 	static const struct {
 		enum def_need_kind kind;
@@ -251,7 +246,6 @@ static void test_look(void **state)
 	    {DEF_SECRET, "/srv/by-usage", TRISTATE_UNKNOWN},
 	    {DEF_KERNEL, DIRECTORY "/k", TRISTATE_UNKNOWN},
 	};
-	(void)state;
 	for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
 		memset(&parsed, 0, sizeof parsed);
 		host_need_add(&parsed, cases[i].kind, "", cases[i].name);
@@ -270,10 +264,9 @@ static void test_look(void **state)
 		    parsed.need[1].here == TRISTATE_NO);
 }
 
-static void test_names(void **state)
+static void test_names(void **)
 {
 	char list[12] = "";
-	(void)state;
 	assert_true(host_word_add(list, sizeof list, "br0") &&
 		    host_word_add(list, sizeof list, "br0") && host_word_in(list, "br0"));
 	assert_false(host_word_in(list, "br") || host_word_in(list, "r0") ||
@@ -296,7 +289,7 @@ static struct host_need *need(enum def_need_kind kind, const char *name, enum tr
 	return &d->need[0];
 }
 
-static void test_not_mirrored(void **state)
+static void test_not_mirrored(void **)
 {
 	static const struct {
 		enum def_need_kind kind;
@@ -321,7 +314,6 @@ static void test_not_mirrored(void **state)
 	     "TPM of domain vm1 is not mirrored: /dev/tpm0 belongs to this host"},
 	    {DEF_MEMORY, "ring", "shared memory of domain vm1: ring exists only on this host"},
 	};
-	(void)state;
 	for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
 		need(cases[i].kind, cases[i].name, TRISTATE_YES);
 		only(FINDING_WARNING, cases[i].words);
@@ -342,7 +334,7 @@ static void test_not_mirrored(void **state)
 	assert_int_equal(out->warnings, 2);
 }
 
-static void test_missing(void **state)
+static void test_missing(void **)
 {
 	static const struct {
 		enum def_need_kind kind;
@@ -363,7 +355,6 @@ static void test_missing(void **state)
 	    {DEF_PCI, "lspci"},
 	    {DEF_TPM_TOOL, "install the package swtpm-tools"},
 	};
-	(void)state;
 	for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
 		need(cases[i].kind, "/x", TRISTATE_NO)->passing = true;
 		only(FINDING_ERROR, cases[i].words);
@@ -417,9 +408,8 @@ static void test_missing(void **state)
 	only(FINDING_ERROR, "could not be checked in time");
 }
 
-static void test_networks(void **state)
+static void test_networks(void **)
 {
-	(void)state;
 	need(DEF_NETWORK, "default", TRISTATE_YES)->active = TRISTATE_NO;
 	only(FINDING_ERROR, "default is not active on this host: the VM can't start; run `virsh "
 			    "net-start default && virsh net-autostart default`");
@@ -455,10 +445,9 @@ static void test_networks(void **state)
 	assert_int_equal(found.errors, 0);
 }
 
-static void test_well(void **state)
+static void test_well(void **)
 {
 	struct host_domain *d = &host.vms.domain[0];
-	(void)state;
 	assert_false(has_ok("has everything else that it needs"));
 	need(DEF_NVRAM, DIRECTORY "/vars", TRISTATE_UNKNOWN);
 	host_need_add(d, DEF_TPM_STATE, "", DIRECTORY "/tpm");

@@ -60,10 +60,9 @@ static void test_line(void **state)
 	only(FINDING_WARNING, "more than 16 paths");
 }
 
-static void test_quality(void **state)
+static void test_quality(void **)
 {
 	struct host_path_facts *p = &host.path[0];
-	(void)state;
 	p->answered = 15;
 	only(FINDING_WARNING, "only 15 of 20 pings");
 	p->answered = 19;

@@ -7,13 +7,12 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-static void test_facts_round(void **state)
+static void test_facts_round(void **)
 {
 	struct vt_fail fail = {.code = 0};
 	char *told = NULL, *again = NULL;
 	size_t size = 0;
 	static struct host_facts back;
-	(void)state;
 	good_facts(&other, "host2");
 	FILE *out = open_memstream(&told, &size);
 	assert_int_equal(host_facts_print(&other, out), 0);
@@ -28,7 +27,7 @@ static void test_facts_round(void **state)
 	free(again);
 }
 
-static void test_facts_bad(void **state)
+static void test_facts_bad(void **)
 {
 	static const struct {
 		const char *text, *words;
@@ -49,7 +48,6 @@ static void test_facts_bad(void **state)
 		      "0123456789012345678901234567890123456789012345678901234567890123\n",
 		      "too long"}};
 	static struct host_facts f;
-	(void)state;
 	for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
 		struct vt_fail fail = {.code = 0};
 		assert_int_equal(host_facts_parse(&f, cases[i].text, "f", &fail), -EINVAL);
@@ -63,13 +61,12 @@ static void test_facts_bad(void **state)
 	assert_string_equal(f.host, "a");
 }
 
-static void test_facts_full(void **state)
+static void test_facts_full(void **)
 {
 	static struct host_facts f;
 	static char told[HOST_FACTS_BYTES_MAX];
 	struct vt_fail fail = {.code = 0};
 	size_t len = 0;
-	(void)state;
 	len += (size_t)snprintf(told, sizeof told, "facts = 1\nhost = a\n");
 	for (int i = 0; i < VT_UNITS_MAX; i++)
 		len += (size_t)snprintf(told + len, sizeof told - len, "unit.vm%d = a:1\n", i);
@@ -79,11 +76,10 @@ static void test_facts_full(void **state)
 	assert_int_equal(host_facts_parse(&f, told, "f", &fail), -EINVAL);
 }
 
-static void test_digest(void **state)
+static void test_digest(void **)
 {
 	char a[VT_DIGEST_MAX], b[VT_DIGEST_MAX], keys[64], hash[VT_HASH_MAX], again[VT_HASH_MAX];
 	struct vt_fail fail = {.code = 0};
-	(void)state;
 	assert_int_equal(vt_digest_conf("port = 1\nlease_ms = 2\nstore = /a\nfence.host1 = "
 					"secret\n",
 					"f", a, &fail),
@@ -105,7 +101,7 @@ static void test_digest(void **state)
 	assert_string_not_equal(hash, again);
 }
 
-static void test_texts(void **state)
+static void test_texts(void **)
 {
 	char version[HOST_VERSION_MAX], type[HOST_TYPE_MAX];
 	uint32_t values[] = {5, 1, 9};
@@ -115,7 +111,6 @@ static void test_texts(void **state)
 				     "rubbish\n"
 				     "3 1 8:3 / /srv rw - ext4 /dev/sda3 rw,barrier=0\n"
 				     "4 1 0:4 / /srv rw - tmpfs tmpfs rw\n";
-	(void)state;
 	host_version_of("Pacemaker 2.1.5-4+deb12u1\nWritten by\n", version);
 	assert_string_equal(version, "2.1.5-4+deb12u1");
 	host_version_of("Corosync Cluster Engine, version '3.1.7'\nCopyright (c) 2006-2021",
@@ -138,9 +133,8 @@ static void test_texts(void **state)
 	assert_false(host_mount_of("", "/", type, &no_barrier));
 }
 
-static void test_filters(void **state)
+static void test_filters(void **)
 {
-	(void)state;
 	assert_false(host_nft_filters(""));
 	assert_true(host_nft_filters("table inet filter {\n\tchain input {\n\t\ttype filter hook "
 				     "input priority 0; policy drop;\n\t}\n}\n"));
@@ -165,11 +159,10 @@ static void test_filters(void **state)
 	    "filter hook input priority 0; policy accept;\n\t\tjump c\n\t}\n}\n"));
 }
 
-static void test_domain_xml(void **state)
+static void test_domain_xml(void **)
 {
 	static struct host_domain d;
 	struct vt_fail fail = {.code = 0};
-	(void)state;
 	assert_int_equal(
 	    host_domain_parse(&d,
 			      "<domain><os><type machine='pc-q35-7.2'>hvm</type></os><cpu "
@@ -215,10 +208,9 @@ static void test_domain_xml(void **state)
 			 -EINVAL);
 }
 
-static void test_capabilities_xml(void **state)
+static void test_capabilities_xml(void **)
 {
 	static struct host_facts f;
-	(void)state;
 	assert_int_equal(host_capabilities_parse(
 			     &f,
 			     "<capabilities><host><cpu><arch>x86_64</arch><model>EPYC</"

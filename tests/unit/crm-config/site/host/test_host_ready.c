@@ -23,9 +23,8 @@
 static struct host_domain *const d = &host.vms.domain[0];
 static struct vt_ready ready, start;
 
-static int make_files(void **state)
+static int make_files(void **)
 {
-	(void)state;
 	scratch_make("mkdir -p vm1 store/data; "
 		     "$c out 1M; $c store/data/out 1M; $c store/data/a 1M; "
 		     "$c -b @/out -F qcow2 store/data/on-out; $c -o data_file=@/raw "
@@ -87,9 +86,8 @@ static void expect_ready(void)
 	expect(VT_READY_YES, VT_READY_HOST, "", "");
 }
 
-static void data_outside_and_what_brings_it_in(void **state)
+static void data_outside_and_what_brings_it_in(void **)
 {
-	(void)state;
 	define(DISK("@/vm1/a", ""), DISK("@/vm1/a", ""));
 	expect_ready();
 	define(DISK("@/vm1/a", ""), DISK("@/out", BELOW("@/vm1/a")));
@@ -108,9 +106,8 @@ static void data_outside_and_what_brings_it_in(void **state)
 	       "--pivot");
 }
 
-static void the_running_vm_has_more_than_its_definition(void **state)
+static void the_running_vm_has_more_than_its_definition(void **)
 {
-	(void)state;
 	define("", DISK("@/vm1/a", ""));
 	expect(VT_READY_DOUBT, VT_READY_DATA, "would come back without it",
 	       "vmtwin import-disk vm1 vda");
@@ -124,9 +121,8 @@ static void the_running_vm_has_more_than_its_definition(void **state)
 	expect(VT_READY_NO, VT_READY_PLACE, "ignores the guest's flushes", "");
 }
 
-static void disks_are_matched_by_their_images(void **state)
+static void disks_are_matched_by_their_images(void **)
 {
-	(void)state;
 	define(DISK("@/vm1/out", ""), DISK("@/vm1/a", ""));
 	expect(VT_READY_NO, VT_READY_DATA, "runs on @/vm1/a, but its definition names another",
 	       "vmtwin import-disk vm1 vda");
@@ -137,10 +133,9 @@ static void disks_are_matched_by_their_images(void **state)
 	assert_int_equal(start.state, VT_READY_NO);
 }
 
-static void the_cache_of_the_running_vm_counts(void **state)
+static void the_cache_of_the_running_vm_counts(void **)
 {
 	static const char unsafe[] = CACHED("vda", "@/vm1/a", "unsafe", "");
-	(void)state;
 	define(unsafe, unsafe);
 	expect(VT_READY_NO, VT_READY_PLACE, "(`virsh edit " VM_UUID "`), then restart", "");
 	assert_int_equal(found.errors, 1);
@@ -156,17 +151,15 @@ static void the_cache_of_the_running_vm_counts(void **state)
 	assert_int_equal(found.warnings, 1);
 }
 
-static void no_restart_is_advised_that_loses_a_disk(void **state)
+static void no_restart_is_advised_that_loses_a_disk(void **)
 {
-	(void)state;
 	define(DISK("@/vm1/a", ""),
 	       CACHED("vda", "@/vm1/a", "unsafe", "") CACHED("vdb", "@/vm1/out", "writeback", ""));
 	expect(VT_READY_NO, VT_READY_PLACE, "before that, disk vdb", "vmtwin import-disk vm1 vdb");
 }
 
-static void other_data_of_the_running_vm_counts(void **state)
+static void other_data_of_the_running_vm_counts(void **)
 {
-	(void)state;
 	define("", SHARE("@", ""));
 	expect(VT_READY_NO, VT_READY_DATA, "the running VM writes to @;", "");
 	define(SHARE("@", "<readonly/>"), SHARE("@", ""));
@@ -182,9 +175,8 @@ static void other_data_of_the_running_vm_counts(void **state)
 }
 
 /* Whatever it has by that name is older, so it is never told to fetch the file. */
-static void the_other_host_recommends_nothing_for_data(void **state)
+static void the_other_host_recommends_nothing_for_data(void **)
 {
-	(void)state;
 	define(DISK("@/out", ""), NULL);
 	expect(VT_READY_NO, VT_READY_DATA, "is not mirrored", "");
 	unsigned errors = found.errors;
@@ -195,9 +187,8 @@ static void the_other_host_recommends_nothing_for_data(void **state)
 	expect(VT_READY_NO, VT_READY_HOST, "@/vm1/gone is not in the unit's store on host1", "");
 }
 
-static void what_is_only_read_has_to_be_there(void **state)
+static void what_is_only_read_has_to_be_there(void **)
 {
-	(void)state;
 	define(DISK("@/out", "<readonly/>") "<disk device='cdrom'><source file='@/gone'/><target "
 					    "dev='hda'/></disk>"
 					    "<filesystem><source dir='@'/><readonly/></filesystem>",
@@ -212,10 +203,9 @@ static void what_is_only_read_has_to_be_there(void **state)
 	expect(VT_READY_NO, VT_READY_DATA, "shared directory of domain vm1 is not mirrored", "");
 }
 
-static void memory_for_all_that_would_come(void **state)
+static void memory_for_all_that_would_come(void **)
 {
 	struct host_memory *m = &host.vms.memory;
-	(void)state;
 	define(DISK("@/vm1/a", ""), NULL);
 	*m = (struct host_memory){.total = 16 << 20,
 				  .available = 6 << 20,
@@ -235,9 +225,8 @@ static void memory_for_all_that_would_come(void **state)
 	expect_ready();
 }
 
-static void the_machine_and_the_definition(void **state)
+static void the_machine_and_the_definition(void **)
 {
-	(void)state;
 	define(DISK("@/vm1/a", ""), NULL);
 	d->unanswered = true;
 	expect(VT_READY_DOUBT, VT_READY_HOST, "does not list", "");
@@ -250,11 +239,10 @@ static void the_machine_and_the_definition(void **state)
 	expect(VT_READY_NO, VT_READY_HOST, "vm1.xml can't be read", "");
 }
 
-static void a_verdict_travels_unchanged(void **state)
+static void a_verdict_travels_unchanged(void **)
 {
 	struct vt_ready there;
 	struct vt_kv kv;
-	(void)state;
 	ready = (struct vt_ready){.takeover_s = 12, .manual = true};
 	vt_ready_note(&ready, VT_READY_NO, VT_READY_CLUSTER, "fence", "no fencing");
 	vt_ready_note(&ready, VT_READY_NO, VT_READY_DATA, "rm\033", "a\nb");
@@ -290,9 +278,8 @@ static void shell_reads(const char *words)
 	assert_non_null(strstr(read, words));
 }
 
-static void a_shell_reads_names_back(void **state)
+static void a_shell_reads_names_back(void **)
 {
-	(void)state;
 	text(unit[0].domain, ODD);
 	define("", NULL);
 	text(d->unfit, "no such machine");
@@ -320,9 +307,8 @@ static void selinux(const char *enforce, const char *fuse)
 	define(DISK("@/vm1/a", ""), NULL);
 }
 
-static void selinux_must_allow_fuse(void **state)
+static void selinux_must_allow_fuse(void **)
 {
-	(void)state;
 	if (geteuid() != 0 || unshare(CLONE_NEWNS) != 0 ||
 	    mount(NULL, "/", NULL, MS_REC | MS_PRIVATE, NULL) != 0 ||
 	    mount("none", "/sys/fs", "tmpfs", 0, NULL) != 0)
@@ -361,9 +347,8 @@ static bool is_unfit(const char *why)
 	return false;
 }
 
-static void disks_that_are_unfit_for_mode_flush(void **state)
+static void disks_that_are_unfit_for_mode_flush(void **)
 {
-	(void)state;
 	disk_in_mode(VT_FLUSH, "type='qcow2'", "sata");
 	assert_true(is_unfit("bus='sata'") && !is_unfit("raw"));
 	disk_in_mode(VT_FLUSH, "type='raw' io='native'", "ide");
@@ -378,9 +363,8 @@ static void disks_that_are_unfit_for_mode_flush(void **state)
 	assert_false(is_unfit(""));
 }
 
-static void what_keeps_a_running_vm_from_starting_again(void **state)
+static void what_keeps_a_running_vm_from_starting_again(void **)
 {
-	(void)state;
 	define(DISK("@/out", ""), DISK("@/out", ""));
 	expect(VT_READY_NO, VT_READY_DATA, "is not mirrored", NULL);
 	assert_int_equal(start.state, VT_READY_YES);
@@ -396,9 +380,8 @@ static void what_keeps_a_running_vm_from_starting_again(void **state)
 
 #define OTHER_UUID "0c0f63f0-7f0e-4d4e-8a52-6a3d3d0f1a99"
 
-static void advice_addresses_the_domain_that_is_meant(void **state)
+static void advice_addresses_the_domain_that_is_meant(void **)
 {
-	(void)state;
 	define(DISK("@/vm1/a", ""), NULL);
 	text(d->namesake, "vm1");
 	text(d->namesake_uuid, OTHER_UUID);
@@ -411,9 +394,8 @@ static void advice_addresses_the_domain_that_is_meant(void **state)
 	assert_non_null(strstr(found.list[0].text, "virsh autostart " OTHER_UUID " --disable"));
 }
 
-static void no_command_is_advised_that_fails(void **state)
+static void no_command_is_advised_that_fails(void **)
 {
-	(void)state;
 	define("<interface type='bridge'><source bridge='VM Network'/></interface>", NULL);
 	expect(VT_READY_NO, VT_READY_HOST, "virsh edit " VM_UUID, "");
 	d->job =

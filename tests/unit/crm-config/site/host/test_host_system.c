@@ -98,9 +98,8 @@ static void test_delays(void **state)
 	well(state);
 }
 
-static void test_workers(void **state)
+static void test_workers(void **)
 {
-	(void)state;
 	host.cluster.lease_ms[0] = 8000;
 	only(FINDING_WARNING, "unit vm1 still runs with a lease of 8000 ms");
 }
@@ -139,9 +138,8 @@ static void test_clock(void **state)
 	only(FINDING_WARNING, "clock: host2's is 5 s ahead of this host's");
 }
 
-static void test_script(void **state)
+static void test_script(void **)
 {
-	(void)state;
 	assert_true(host_script_sets("A=1\nON_BOOT=\"ignore\"\n", "ON_BOOT", "ignore", false));
 	assert_true(host_script_sets("#ON_BOOT=start\n\n", "ON_BOOT", "ignore", true));
 	assert_false(

@@ -12,10 +12,9 @@
 #define CLUSTER HOLDS("corosync$") HOLDS("corosync-qdevice$") HOLDS("pacemaker") HOLDS("vmtwin")
 #define NETWORK HOLDS("systemd") HOLDS("openvswitch") HOLDS("network-manager")
 
-static void held_packages_with_newer_versions_are_named(void **state)
+static void held_packages_with_newer_versions_are_named(void **)
 {
 	struct host_updates updates = {.unattended = false};
-	(void)state;
 	host_updates_take(&updates,
 			  HOLDS("(") CLUSTER NETWORK
 			  "Unattended-Upgrade::Automatic-Reboot-WithUsers \"true\";\n",
@@ -25,29 +24,26 @@ static void held_packages_with_newer_versions_are_named(void **state)
 	assert_false(updates.reboots);
 }
 
-static void what_would_restart_the_cluster_is_found(void **state)
+static void what_would_restart_the_cluster_is_found(void **)
 {
 	struct host_updates updates = {.unattended = false};
-	(void)state;
 	host_updates_take(&updates,
 			  HOLDS("corosync") "Unattended-Upgrade::Automatic-Reboot \"true\";\n", "");
 	assert_string_equal(updates.unheld, "pacemaker");
 	assert_true(updates.reboots);
 }
 
-static void what_would_restart_the_network_is_found(void **state)
+static void what_would_restart_the_network_is_found(void **)
 {
 	struct host_updates updates = {.unattended = false};
-	(void)state;
 	host_updates_take(&updates, CLUSTER HOLDS("systemd"), "");
 	assert_string_equal(updates.unheld, "openvswitch-switch");
 }
 
-static void the_packages_own_list_is_complete(void **state)
+static void the_packages_own_list_is_complete(void **)
 {
 	struct host_updates updates = {.unattended = false};
 	char text[16384];
-	(void)state;
 	if (access(VT_APT_CONFIG, X_OK) != 0)
 		skip();
 	const char *const *argv =

@@ -16,9 +16,8 @@ static void becomes(char *(*edit)(const char *text), const char *before, const c
 	assert_null(edit(text));
 }
 
-static void the_last_command_of_nut_counts(void **state)
+static void the_last_command_of_nut_counts(void **)
 {
-	(void)state;
 	becomes(host_ups_connect_nut, "", OURS);
 	becomes(host_ups_connect_nut, "# M\xfcller\r\n SHUTDOWNCMD \"halt\"",
 		"# M\xfcller\r\n#  SHUTDOWNCMD \"halt\"\n" OURS);
@@ -28,17 +27,15 @@ static void the_last_command_of_nut_counts(void **state)
 	assert_null(host_ups_connect_nut("SHUTDOWNCMD \"/usr/sbin/vmtwin shutdown --site\"\n"));
 }
 
-static void apcupsd_only_gets_more_time(void **state)
+static void apcupsd_only_gets_more_time(void **)
 {
-	(void)state;
 	becomes(host_ups_give_time, "MINUTES 3\n", "# MINUTES 3\nMINUTES 8\n");
 	becomes(host_ups_give_time, "# MINUTES 20\n", "# MINUTES 20\nMINUTES 8\n");
 	assert_null(host_ups_give_time("MINUTES 20\n"));
 }
 
-static void a_persons_command_is_recognised(void **state)
+static void a_persons_command_is_recognised(void **)
 {
-	(void)state;
 	assert_false(host_ups_has_own_command("MONITOR ups\n"));
 	assert_false(host_ups_has_own_command("SHUTDOWNCMD \"/sbin/shutdown -h +0\"\r\n"));
 	assert_false(host_ups_has_own_command("SHUTDOWNCMD /srv/stop-nas\nSHUTDOWNCMD halt\n"));
@@ -48,9 +45,8 @@ static void a_persons_command_is_recognised(void **state)
 	assert_true(host_ups_has_own_command("SHUTDOWNCMD \"/usr/local/bin/shutdown-all\"\n"));
 }
 
-static void a_script_must_not_exit_first(void **state)
+static void a_script_must_not_exit_first(void **)
 {
-	(void)state;
 	assert_true(
 	    host_ups_script_reaches_vmtwin("if a; then\n\texit\nfi\nvmtwin shutdown\nexit\n"));
 	assert_false(host_ups_script_reaches_vmtwin("echo bye\nexit 0\nvmtwin shutdown\n"));

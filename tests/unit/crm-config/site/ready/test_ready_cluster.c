@@ -47,7 +47,7 @@ static void runs(const char *resources, const char *more, const char *vm_then)
 	xmlFreeDoc(doc);
 }
 
-static int well(void **state)
+static int well(void **)
 {
 	static const struct config_facts facts = {.corosync = &corosync,
 						  .cib = &cib,
@@ -56,7 +56,6 @@ static int well(void **state)
 						  .units = 1,
 						  .named = 1};
 	struct vt_fail fail = {.code = 0};
-	(void)state;
 	config_cib_init(&cib);
 	cib.devices = 1;
 	cib.device[0] = (struct config_device){.id = "power",
@@ -106,9 +105,8 @@ static void add_twin(void)
 							   .off_ms = 80000};
 }
 
-static void fencing_has_to_work(void **state)
+static void fencing_has_to_work(void **)
 {
-	(void)state;
 	expect(VT_READY_YES, "", "");
 	assert_int_equal(ready.takeover_s, 11);
 	runs(POWER "active='false'/>" VM ON("host1") MIRROR,
@@ -126,9 +124,8 @@ static void fencing_has_to_work(void **state)
 	expect(VT_READY_NO, "could not fence host1", "pcs stonith cleanup power");
 }
 
-static void a_bmc_dies_with_its_host(void **state)
+static void a_bmc_dies_with_its_host(void **)
 {
-	(void)state;
 	expect(VT_READY_YES, "", "");
 	assert_true(ready.bmc_only);
 	add_twin();
@@ -143,9 +140,8 @@ static void a_bmc_dies_with_its_host(void **state)
 	assert_false(ready.bmc_only);
 }
 
-static void a_bmc_hides_no_trouble(void **state)
+static void a_bmc_hides_no_trouble(void **)
 {
-	(void)state;
 	runs(POWER "role='Starting' pending='Starting' " ON("host2") VM ON("host1") MIRROR, "",
 	     ON("host2"));
 	expect(VT_READY_NO, "the device power has not answered yet", "");
@@ -156,9 +152,8 @@ static void a_bmc_hides_no_trouble(void **state)
 }
 
 /* 8.6 s are for noticing the loss, and for the start. */
-static void the_time_is_that_of_a_pulled_plug(void **state)
+static void the_time_is_that_of_a_pulled_plug(void **)
 {
-	(void)state;
 	add_twin();
 	cluster.twin_ms = 13000;
 	expect(VT_READY_YES, "", "");
@@ -173,9 +168,8 @@ static void the_time_is_that_of_a_pulled_plug(void **state)
 	assert_int_equal(ready.takeover_s, 21);
 }
 
-static void errors_of_the_check_count(void **state)
+static void errors_of_the_check_count(void **)
 {
-	(void)state;
 	cib.stonith_enabled = false;
 	expect(VT_READY_NO, "stonith-enabled = false", "pcs property set stonith-enabled=true");
 	cib.stonith_enabled = true;
@@ -183,9 +177,8 @@ static void errors_of_the_check_count(void **state)
 	expect(VT_READY_NO, "0 in use", "vmtwin check");
 }
 
-static void quorum_after_the_loss(void **state)
+static void quorum_after_the_loss(void **)
 {
-	(void)state;
 	cluster.votes_left = 1;
 	expect(VT_READY_NO, "the quorum device gives no vote",
 	       "systemctl restart corosync-qdevice");
@@ -196,9 +189,8 @@ static void quorum_after_the_loss(void **state)
 	expect(VT_READY_YES, "", "");
 }
 
-static void the_scheduler_decides_and_the_cause_is_found(void **state)
+static void the_scheduler_decides_and_the_cause_is_found(void **)
 {
-	(void)state;
 	runs(WELL, BAN("cli-ban-vm1", "vm1", ""), "/>");
 	expect(VT_READY_NO, "vm1 is banned from host2", "pcs resource clear vm1");
 	assert_false(ready.dependent);
@@ -226,16 +218,14 @@ static void the_scheduler_decides_and_the_cause_is_found(void **state)
 	expect(VT_READY_DOUBT, "can't tell", "crm_simulate --live-check --simulate");
 }
 
-static void a_restart_is_not_taken_for_a_ban(void **state)
+static void a_restart_is_not_taken_for_a_ban(void **)
 {
-	(void)state;
 	runs(WELL, "", "target_role='Stopped' active='false'/>");
 	expect(VT_READY_YES, "", "");
 }
 
-static void an_older_pacemaker_must_not_be_led_by_the_newer(void **state)
+static void an_older_pacemaker_must_not_be_led_by_the_newer(void **)
 {
-	(void)state;
 	strcpy(now.leader_of_mixed, "host1");
 	expect(VT_READY_YES, "", "");
 	cluster.too_old = true;
@@ -244,9 +234,8 @@ static void an_older_pacemaker_must_not_be_led_by_the_newer(void **state)
 	expect(VT_READY_YES, "", "");
 }
 
-static void a_bmc_counts_when_it_is_proven_for_its_host(void **state)
+static void a_bmc_counts_when_it_is_proven_for_its_host(void **)
 {
-	(void)state;
 	expect(VT_READY_YES, "", "");
 	strcpy(cib.device[0].address, "192.0.2.2");
 	expect(VT_READY_DOUBT, "the BMC at 192.0.2.2 belongs to host1", "vmtwin setup");

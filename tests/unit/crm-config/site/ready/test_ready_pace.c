@@ -9,7 +9,7 @@
 /* Judgements of one second in five minutes. change_s 0: nothing changes. */
 static unsigned judgements(enum ready_outcome outcome, unsigned change_s)
 {
-	struct ready_pace p = {0};
+	struct ready_pace p = {};
 	unsigned count = 0;
 	for (unsigned s = 0; s < 300; s++) {
 		if (change_s && s % change_s == 0)
@@ -22,23 +22,20 @@ static unsigned judgements(enum ready_outcome outcome, unsigned change_s)
 	return count;
 }
 
-static void an_idle_site_is_judged_seldom(void **state)
+static void an_idle_site_is_judged_seldom(void **)
 {
-	(void)state;
 	assert_int_equal(judgements(READY_ALL_READY, 0), 5);
 	assert_int_equal(judgements(READY_NOT_READY, 0), 19);
 }
 
-static void a_row_of_changes_postpones_but_not_for_ever(void **state)
+static void a_row_of_changes_postpones_but_not_for_ever(void **)
 {
-	(void)state;
 	assert_int_equal(judgements(READY_ALL_READY, 3), 17);
 }
 
-static void a_single_change_is_judged_at_once_and_again(void **state)
+static void a_single_change_is_judged_at_once_and_again(void **)
 {
-	struct ready_pace p = {0};
-	(void)state;
+	struct ready_pace p = {};
 	ready_pace_record_check(&p, READY_ALL_READY, AT(0), AT(1));
 	assert_false(ready_pace_is_due(&p, AT(20)));
 	ready_pace_changed(&p, AT(20));
@@ -47,20 +44,18 @@ static void a_single_change_is_judged_at_once_and_again(void **state)
 	assert_true(ready_pace_is_due(&p, AT(36)));
 }
 
-static void a_command_does_not_wait_for_the_rest(void **state)
+static void a_command_does_not_wait_for_the_rest(void **)
 {
-	struct ready_pace p = {0};
-	(void)state;
+	struct ready_pace p = {};
 	ready_pace_record_check(&p, READY_ALL_READY, AT(0), AT(1));
 	ready_pace_expedite(&p);
 	ready_pace_changed(&p, AT(2));
 	assert_true(ready_pace_is_due(&p, AT(2)));
 }
 
-static void a_verdict_outlives_a_late_answer_longer_than_a_failure(void **state)
+static void a_verdict_outlives_a_late_answer_longer_than_a_failure(void **)
 {
-	struct ready_pace p = {0};
-	(void)state;
+	struct ready_pace p = {};
 	assert_true(ready_pace_record_check(&p, READY_LATE, AT(0), AT(25)));
 	assert_false(ready_pace_is_due(&p, AT(29)));
 	assert_false(ready_pace_record_check(&p, READY_LATE, AT(30), AT(55)));

@@ -15,9 +15,8 @@ static enum setup_found judge(const char *text, unsigned resources)
 	return setup_judge_cluster(&conf, resources, "a", "b");
 }
 
-static void only_debians_empty_cluster_may_go(void **state)
+static void only_debians_empty_cluster_may_go(void **)
 {
-	(void)state;
 	assert_int_equal(judge(CONF("debian", DEBIANS), 0), SETUP_DEBIAN);
 	assert_int_equal(judge(CONF("debian", DEBIANS), 1), SETUP_FOREIGN);
 	assert_int_equal(judge(CONF("mine", DEBIANS), 0), SETUP_FOREIGN);
@@ -29,28 +28,26 @@ static void only_debians_empty_cluster_may_go(void **state)
 	assert_int_equal(setup_judge_cluster(NULL, 1, "a", "b"), SETUP_FOREIGN);
 }
 
-static void a_bmc_is_right_if_it_alone_has_noticed(void **state)
+static void a_bmc_is_right_if_it_alone_has_noticed(void **)
 {
 	static const enum setup_wiring wanted[3][3] = {
 	    [SETUP_OFF][SETUP_ON] = SETUP_RIGHT,
 	    [SETUP_OFF][SETUP_SILENT] = SETUP_RIGHT,
 	    [SETUP_ON][SETUP_OFF] = SETUP_SWAPPED,
 	};
-	(void)state;
 	for (int stopped = SETUP_SILENT; stopped <= SETUP_OFF; stopped++)
 		for (int running = SETUP_SILENT; running <= SETUP_OFF; running++)
 			assert_int_equal(setup_judge_bmcs(stopped, running),
 					 wanted[stopped][running]);
 }
 
-static void a_bmc_is_right_if_it_has_the_uuid_of_its_host_alone(void **state)
+static void a_bmc_is_right_if_it_has_the_uuid_of_its_host_alone(void **)
 {
 	const char *one = "00112233-4455-6677-8899-aabbccddeeff";
 	const char *two = "00112233-4455-6677-8899-aabbccddee01";
 	const char *orders[] = {" 00 11 22 33 44 55 66 77 88 99 aa bb cc dd ee ff",
 				" 33 22 11 00 55 44 77 66 88 99 aa bb cc dd ee ff\n",
 				" ff ee dd cc bb aa 99 88 77 66 55 44 33 22 11 00"};
-	(void)state;
 	for (int i = 0; i < 3; i++) {
 		assert_int_equal(setup_judge_uuid(orders[i], one, two), SETUP_RIGHT);
 		assert_int_equal(setup_judge_uuid(orders[i], two, one), SETUP_SWAPPED);
@@ -73,9 +70,8 @@ static void corrects(const char *before, const char *after)
 	assert_string_equal(text, after ? after : before);
 }
 
-static void only_the_installers_line_is_corrected(void **state)
+static void only_the_installers_line_is_corrected(void **)
 {
-	(void)state;
 	corrects("127.0.0.1 localhost\n127.0.1.1\thost1.example.org\tHost1 # me\n\n::1 six",
 		 "127.0.0.1 localhost\n192.0.2.1\thost1.example.org\tHost1 # me\n\n::1 six");
 	corrects("127.0.1.1 host1", "192.0.2.1 host1");
