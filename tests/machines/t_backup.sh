@@ -74,8 +74,8 @@ check "a server without borg" init_fails ssh://root@host3/./repository 'has no b
 type_step packages host3 "apt-get install borgbackup" || exit 1
 ssh_steps host1
 check "an address without /./" init_fails ssh://ops@host3/repository 'written with /\./'
-type_lines host1 "$(setup_lines | head -n 1 | sed 's|/srv/nas/vms|ssh://ops@host3/./repository|')"
-check "check names the host that cannot log in" says 0 'warning +backups on host2: .*ssh-copy-id' on host1 vmtwin check
+check "the repository is made, but the other host cannot log in" init_fails ssh://ops@host3/./repository 'root on host2 cannot log in.*ssh-copy-id'
+check "check names that host too" says 0 'warning +backups on host2: .*ssh-copy-id' on host1 vmtwin check
 ssh_steps host2
 check "... and then finds it ready" says 0 'ok +backups on host2' on host1 vmtwin check
 night "borg over ssh"
