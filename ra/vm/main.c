@@ -67,7 +67,8 @@ static enum ocf_code run_stop(struct ocf_run *run)
 	vt_moving_take_restart_request(vm.unit);
 	if (vt_moving_age_s(vm.unit) >= 0)
 		vm_end_move(&vm);
-	vt_conditions_save(&(struct vt_conditions){}, vm.unit);
+	const struct vt_conditions none = {};
+	vt_conditions_save(&none, vm.unit);
 	return vm_stop(&vm);
 }
 

@@ -173,7 +173,8 @@ static int choose_witness(struct setup *s)
 {
 	char value[CONFIG_VALUE_MAX];
 	struct vt_witness w;
-	bool bare = vt_address_parse(&(struct in6_addr){}, NULL, s->options.witness);
+	struct in6_addr address;
+	bool bare = vt_address_parse(&address, NULL, s->options.witness);
 	snprintf(value, sizeof value, "%s%s", bare ? "ping:" : "", s->options.witness);
 	if (s->corosync.device)
 		return setup_fail(s, "the cluster has a quorum device, and needs no witness");
