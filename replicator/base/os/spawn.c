@@ -5,6 +5,7 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <linux/close_range.h>
+#include <poll.h>
 #include <signal.h>
 #include <stdio.h>
 #include <stdbool.h>
@@ -20,6 +21,7 @@
 #include "base/log.h"
 
 #define KILLED_MS 1000 /* for the death of a program that was killed */
+#define MOMENT_MS 200  /* VT_SPAWN_IMPATIENT */
 #define HELPER_ARGUMENTS_MAX 8
 
 /* What the child does between fork and exec. */
@@ -29,6 +31,7 @@ struct child_plan {
 	int stdin_fd;  /* 0 or less: /dev/null */
 	int stdout_fd; /* or VT_INHERIT, VT_DROP */
 	int stderr_fd; /* or VT_INHERIT, VT_DROP */
+	bool impatient;
 	int report_fd; /* takes errno if exec fails; closed by exec */
 	bool new_session;
 	bool new_group; /* so that a timeout reaches its children too */
@@ -82,6 +85,12 @@ static int read_report(int fd)
 	return n == (ssize_t)sizeof code ? code : 0;
 }
 
+static bool takes_too_long(const struct child_plan *plan, int fd)
+{
+	struct pollfd report = {.fd = fd, .events = POLLIN};
+	return plan->impatient && TEMP_FAILURE_RETRY(poll(&report, 1, MOMENT_MS)) == 0;
+}
+
 static pid_t spawn(struct child_plan *plan)
 {
 	int report[2];
@@ -101,7 +110,7 @@ static pid_t spawn(struct child_plan *plan)
 	}
 	int code = pid < 0 ? errno : 0;
 	close(report[1]);
-	if (pid > 0)
+	if (pid > 0 && !takes_too_long(plan, report[0]))
 		code = read_report(report[0]);
 	close(report[0]);
 	if (code != 0 && pid > 0)
@@ -119,6 +128,7 @@ pid_t vt_spawn(const char *const argv[], int keep_fd, unsigned flags)
 	    .stdout_fd = to,
 	    .stderr_fd = to,
 	    .new_session = flags & VT_SPAWN_DETACHED,
+	    .impatient = flags & VT_SPAWN_IMPATIENT,
 	};
 	return spawn(&plan);
 }

@@ -10,6 +10,11 @@
 enum {
 	VT_SPAWN_DETACHED = 1, /* in a session of its own */
 	VT_SPAWN_SILENT = 2,   /* its output and its errors are dropped */
+	/*
+	 * Waits only a moment for a program that cannot be loaded because its disk hangs. If it
+	 * turns out later that it cannot be started, the child fails.
+	 */
+	VT_SPAWN_IMPATIENT = 4,
 };
 /*
  * Starts argv[0] (an absolute path) with stdin from /dev/null, stdout and stderr inherited, all

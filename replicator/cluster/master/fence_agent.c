@@ -116,26 +116,26 @@ void master_fencing_lease(struct master *m, uint32_t id, uint32_t lease_ms)
 
 static void add_unit(struct master_leases *l, struct master_unit *unit)
 {
-	static struct vt_unitconf conf; /* large; the unit's own is not touched */
-	struct vt_fail fail = {};
+	const struct vt_unitconf *conf = &unit->file.conf;
 	bool runs = unit->state != MASTER_DOWN;
 	long agreed = unit->has_status ? vt_kv_long(&unit->status.kv, "lease_ms", 0) : 0;
-	int rc = vt_unitconf_load(&conf, unit->m->unit_dir, unit->name, &fail);
+	int rc = master_unit_file_read(&unit->file, &unit->m->files, unit->m->unit_dir, unit->name);
 	if (rc == -ENOENT && !runs)
 		return; /* the unit was only named in a request */
 	l->units++;
 	if (agreed > 0 && agreed <= CORE_LEASE_MAX_MS)
 		l->longest_ms = longer(l->longest_ms, (uint32_t)agreed);
 	if (rc == 0) {
-		l->longest_ms = longer(l->longest_ms, conf.lease_ms);
-		l->allow_unfenced &= conf.allow_unfenced;
+		l->longest_ms = longer(l->longest_ms, conf->lease_ms);
+		l->allow_unfenced &= conf->allow_unfenced;
 		return;
 	}
 	l->allow_unfenced = false;
 	if (runs && agreed > 0)
 		return; /* its file is gone or broken, but its agreed lease is known */
 	if (l->known)
-		snprintf(l->problem, sizeof l->problem, "unit %s: %s", unit->name, fail.text);
+		snprintf(l->problem, sizeof l->problem, "unit %s: %s", unit->name,
+			 unit->file.fail.text);
 	l->known = false;
 }
 

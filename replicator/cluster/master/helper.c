@@ -36,7 +36,7 @@ int master_helper_start(struct master *m, struct master_helper *h, const char *p
 	argv[2] = number;
 	for (unsigned i = 0; i < MASTER_HELPER_ARGS_MAX && args[i]; i++)
 		argv[3 + i] = args[i];
-	pid_t pid = vt_spawn(argv, pair[1], 0);
+	pid_t pid = vt_spawn(argv, pair[1], VT_SPAWN_IMPATIENT);
 	close(pair[1]);
 	if (pid < 0) {
 		close(pair[0]);

@@ -43,7 +43,7 @@ static int start(struct master *m, const char *const argv[], unsigned flags, uns
 	struct master_job *job = calloc(1, sizeof *job);
 	if (!job)
 		return -ENOMEM;
-	pid_t pid = vt_spawn(argv, -1, VT_SPAWN_DETACHED | flags);
+	pid_t pid = vt_spawn(argv, -1, VT_SPAWN_DETACHED | VT_SPAWN_IMPATIENT | flags);
 	if (pid < 0) {
 		free(job);
 		return pid;

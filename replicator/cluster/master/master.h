@@ -35,6 +35,7 @@
 #include "cluster/master/stall.h"
 #include "cluster/master/survivor.h"
 #include "cluster/master/versions.h"
+#include "cluster/master/unit_files.h"
 #include "cluster/master/witness.h"
 #include "protocol/core/verdict.h"
 #include "protocol/wire/nodelist.h"
@@ -115,7 +116,9 @@ struct master {
 	struct master_nodes_helper nodes_helper;
 	struct master_readiness *readiness;
 	struct vt_unprotected unprotected;
-	struct timespec units_read; /* unit_dir's modification time when it was last read */
+	struct master_unit_files files;
+	uint64_t listed_edition; /* of `files`: `units` has an entry for each of them */
+	uint64_t loaded_edition; /* of `files`: the units that are down have their settings */
 	struct vt_hostconf host;
 	struct vt_cluster_timing timing;
 	/* For vmtwin check: how late a proof is sent, and how long it takes to come back. */

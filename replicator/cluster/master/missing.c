@@ -25,7 +25,8 @@ void master_log_to_units(struct master *m, const char *node, const char *fmt, ..
 	vsnprintf(text, sizeof text, fmt, ap);
 	va_end(ap);
 	vt_log(VT_WARN, NULL, "%s", text);
-	for (const struct master_unit *unit = m->units; unit; unit = unit->next) {
+	for (const struct master_unit *unit = m->units; unit && !m->disks.stall;
+	     unit = unit->next) {
 		if (!unit->has_conf || vt_unitconf_slot(&unit->conf, node) < 0)
 			continue;
 		vt_unit_log_add_unless_repeated(VT_UNIT_LOG(unit->name), text);

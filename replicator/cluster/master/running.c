@@ -3,7 +3,6 @@
 #include "cluster/master/master.h"
 
 #include <string.h>
-#include <sys/stat.h>
 
 #include "cluster/master/attach.h"
 #include "cluster/master/control.h"
@@ -33,11 +32,10 @@ static void take_domain(const char *domain, time_t since, void *ctx)
 /* A unit that does not run is created and removed without notice to vmtwind. */
 static void follow_unit_files(struct master *m)
 {
-	struct stat st;
-	if (stat(m->unit_dir, &st) < 0 || (st.st_mtim.tv_sec == m->units_read.tv_sec &&
-					   st.st_mtim.tv_nsec == m->units_read.tv_nsec))
+	uint64_t edition = master_unit_files_edition(&m->files, m->unit_dir);
+	if (edition == m->loaded_edition)
 		return;
-	m->units_read = st.st_mtim;
+	m->loaded_edition = edition;
 	master_units_add_configured(m);
 	for (struct master_unit *unit = m->units; unit; unit = unit->next)
 		if (unit->state == MASTER_DOWN)

@@ -30,9 +30,13 @@
 void master_units_add_configured(struct master *m)
 {
 	char **names;
+	uint64_t edition = master_unit_files_edition(&m->files, m->unit_dir);
+	if (edition == m->listed_edition)
+		return;
 	int count = vt_unit_files(m->unit_dir, &names);
 	if (count < 0)
 		return;
+	m->listed_edition = edition;
 	for (int i = 0; i < count; i++)
 		if (vt_unit_name_ok(names[i]))
 			master_unit_get(m, names[i]);

@@ -133,15 +133,16 @@ bool master_unit_alive(struct master_unit *unit)
 
 void master_unit_load_conf(struct master_unit *unit)
 {
-	struct vt_fail fail = {};
-	int rc = vt_unitconf_load(&unit->conf, unit->m->unit_dir, unit->name, &fail);
+	int rc = master_unit_file_read(&unit->file, &unit->m->files, unit->m->unit_dir, unit->name);
 	unit->has_conf = rc == 0;
+	if (rc == 0)
+		unit->conf = unit->file.conf;
 	if (rc == 0 && unit->conf_error != 0)
 		unit->problem[0] = '\0'; /* the problem was the unit file */
 	unit->conf_error = rc;
 	if (rc < 0)
 		snprintf(unit->problem, sizeof unit->problem, "%s",
-			 fail.text[0] ? fail.text : strerror(-rc));
+			 unit->file.fail.text[0] ? unit->file.fail.text : strerror(-rc));
 }
 
 static void announce_end(struct master_unit *unit)
@@ -348,6 +349,7 @@ int master_unit_start(struct master_unit *unit, const char *rsc, struct vt_fail 
 	master_attrd_repeat(
 	    &unit->published[MASTER_SCORE]); /* Someone else may have set the score meanwhile. */
 	unit->problem[0] = '\0';
+	master_unit_files_forget(&unit->m->files); /* the worker reads the file anew too */
 	master_unit_load_conf(unit);
 	if (!unit->has_conf || master_check_hosts(unit) < 0)
 		return vt_fail(fail, -EINVAL, "unit %s: %s", unit->name, unit->problem);

@@ -16,6 +16,7 @@
 #include "cluster/master/disk.h"
 #include "cluster/master/publish.h"
 #include "cluster/master/queue.h"
+#include "cluster/master/unit_files.h"
 #include "protocol/wire/wmsg.h"
 
 struct master;
@@ -41,6 +42,7 @@ struct master_unit {
 	bool has_conf;
 	int conf_error; /* why the unit file cannot be read; 0 if it can */
 	struct vt_unitconf conf;
+	struct master_unit_file file; /* newer than conf, if it has changed while the unit runs */
 	char peer_name[VT_HOST_NAME_MAX + 1]; /* known while attached */
 	uint32_t peer_node;		      /* 0: not attached */
 	struct wmsg_addresses at;	      /* as last sent to the worker */

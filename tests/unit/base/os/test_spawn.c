@@ -9,6 +9,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
@@ -211,6 +212,26 @@ static void a_handler_of_sigchld_stays(void **)
 	signal(SIGCHLD, SIG_DFL);
 }
 
+/* A lease on the program's file holds exec up, as a disk that hangs does. */
+static void an_impatient_start_does_not_wait_for_the_disk(void **)
+{
+	char path[] = "/tmp/vmtwin-program-XXXXXX";
+	int fd = mkstemp(path);
+	assert_true(dprintf(fd, "#!/bin/sh\nexit 3\n") > 0 && fchmod(fd, 0700) == 0);
+	close(fd);
+	fd = open(path, O_RDONLY | O_CLOEXEC);
+	signal(SIGIO, SIG_IGN);
+	assert_int_equal(fcntl(fd, F_SETLEASE, F_WRLCK), 0);
+	pid_t pid = vt_spawn(ARGV(path), -1, VT_SPAWN_IMPATIENT);
+	assert_true(pid > 0);
+	assert_false(vt_child_wait_for_exit(pid, 500));
+	assert_int_equal(fcntl(fd, F_SETLEASE, F_UNLCK), 0);
+	assert_true(vt_child_wait_for_exit(pid, 10000));
+	assert_int_equal(vt_child_finish(pid, 0), 3);
+	close(fd);
+	unlink(path);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -221,6 +242,7 @@ int main(void)
 	    cmocka_unit_test(a_child_that_keeps_the_output_does_not_delay),
 	    cmocka_unit_test(death_by_signal),
 	    cmocka_unit_test(errors_of_exec),
+	    cmocka_unit_test(an_impatient_start_does_not_wait_for_the_disk),
 	    cmocka_unit_test(no_shell_between),
 	    cmocka_unit_test(only_keep_fd_is_inherited),
 	    cmocka_unit_test(a_silent_child_writes_nowhere),
