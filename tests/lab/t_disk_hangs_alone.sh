@@ -19,7 +19,8 @@ outlasts_hang() { # WHAT [COMMAND DURING THE HANG...]
 	disk_becomes "$primary" hang
 	let_run 45 &
 	[ $# = 1 ] || check "$1: ${*:2}" "${@:2}"
-	check "$1: status says so" wait_for 30 shows "$primary" "ALONE +orange.*disk has not answered.*the VM waits"
+	# On the host itself, status may wait for the disk like any other program.
+	check "$1: status says so" wait_for 30 shows "$second" "ALONE +orange.*disk has not answered.*the VM waits"
 	wait $!
 	disk_becomes "$primary" well
 	check "$1: the guest writes again" goes_on 20 "$start_limit_s"

@@ -50,6 +50,7 @@ need "the scheduler saves no inputs, as after vmtwin setup" on host1 crm_attribu
 [ "$(vm_host)" = "$(coordinator)" ] || need "the VM moves" limit_becomes 50
 need "it is on Pacemaker's coordinator" are_equal "$(coordinator)" "$(vm_host)"
 sick_begins
+need "nothing of its disk is in the cache" cache_becomes_cold "$primary"
 disk_becomes "$primary" hang
 began=$SECONDS
 check "a hang without end: status names the limit" wait_for 40 shows "$second" "after 50 s the VM is restarted on the other host"

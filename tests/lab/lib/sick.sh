@@ -12,6 +12,11 @@ sick_begins() {
 	second=$(other "$primary") starts=$(boots) reads=$(founds) fencings=$(shots)
 }
 disk_becomes() { health_line "$2" 1<>"$lab_dir/hosts/$1/health"; } # HOST HEALTH
+# As on a host whose guests need its memory: whatever a program reads next has to come from the disk.
+cache_becomes_cold() { # HOST
+	on "$1" bash -c 'sync -f /run/disk && for place in /etc /usr /run/disk; do mount --options-source= -o remount $place || exit; done' &&
+		blockdev --flushbufs "$(cat "$lab_dir/hosts/$1/loop")"
+}
 disk_is_well() { ! grep -v '^well' "$lab_dir/hosts/$1/health"; }    # HOST
 spoil_file() { on "$1" xfs_io -r -c fiemap "$store/data/$2" | bad_lines "${@:3}" >"$lab_dir/hosts/$1/health"; } # HOST FILE OFFSET...
 shows() { quiet_on "$1" timeout 15 vmtwin status vm1 | grep -E "$2"; } # HOST PATTERN
