@@ -92,7 +92,7 @@ static enum status_live answer(const char *key, const char *value, char why[STAT
 	vt_kv_add(&kv, "unit0.peer.host", "host2");
 	vt_kv_add(&kv, "unit0.peer.state", "PRIM");
 	vt_kv_add(&kv, "unit0.peer.ready-own-cpu", "1");
-	for (unsigned i = 0; i < 8; i++) {
+	for (unsigned i = 0; i < 2 * sizeof both / sizeof both[0]; i++) {
 		snprintf(name, sizeof name, "unit0.%s%s", i % 2 ? "peer." : "", both[i / 2][0]);
 		vt_kv_add(&kv, name, "%s", both[i / 2][1]);
 	}
