@@ -100,8 +100,8 @@ check "check --json" test "$(job "$first" check --json | jq '.findings | length'
 check "unprotect --dry-run" says 0 "it stays on $first" job "$second" unprotect vm1 --dry-run
 said=$(job "$second" unprotect vm1 2>&1)
 need "unprotect" test $? = 0 -a -n "$said"
-check "unprotect: what remains is deleted as it says" on "$second" bash -c "$(grep '^    rm ' <<<"$said")"
-quiet_on "$second" virsh -q undefine vm1
+check "unprotect: what remains is deleted as it says" on "$second" bash -c "$(grep '^    vmtwin leftovers ' <<<"$said") --yes"
+check "unprotect: ... with its definition" denies on "$second" virsh dominfo vm1
 check "unprotect: no unit is left" says 4 "on either host" job "$first" unprotect vm1
 need "unprotect: libvirt starts the VM" on "$first" virsh start vm1
 resumes unprotect

@@ -57,8 +57,7 @@ round() {
 	keeper=$(sed -n 's/.* is an ordinary VM on \(host.\) now.*/\1/p' "$output" | sort -u)
 	need "$what: it names one host" test "$keeper" = host1 -o "$keeper" = host2
 	check "$what: no unit is left" eval 'denies on host1 test -e $file && denies on host2 test -e $file'
-	need "$what: the old copy is deleted as it says" on "$(other "$keeper")" bash -c "$(grep -m1 '^    rm ' "$output") && sync -f /var"
-	quiet_on "$(other "$keeper")" virsh -q undefine vm1
+	need "$what: the old copy is deleted as it says" on "$(other "$keeper")" bash -c "$(grep -m1 '^    vmtwin leftovers ' "$output") --yes"
 	need "$what: libvirt starts the VM" on "$keeper" virsh start vm1
 	runs_with_all
 
