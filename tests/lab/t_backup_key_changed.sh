@@ -13,7 +13,7 @@ host=$(vm_host) key=5d0c1a52-7b1e-4c55-9a3e-000000000001
 set_key() { on "$1" bash -c 'printf %s "$2" >/root/$2 && virsh -q secret-set-value "$1" --file /root/$2 --plain' - $key "$2"; } # HOST PHRASE
 gets_encrypted_disk() {
 	on_both virsh -q secret-define /run/world/secret.xml && set_key host1 first && set_key host2 first &&
-		on "$host" qemu-img create -q -f luks --object secret,id=s,file=/root/first -o key-secret=s,iter-time=10 "$vm_dir/luks" 16M &&
+		on "$host" qemu-img create -q -f luks --object secret,id=s,file=/root/first -o key-secret=s,iter-time=10,hash-alg=sha512 "$vm_dir/luks" 16M &&
 		on "$host" virsh -q attach-device vm1 /run/world/disk.xml --config && job "$host" restart vm1
 }
 changes_passphrase() {

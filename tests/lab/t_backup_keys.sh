@@ -15,7 +15,7 @@ gets_key() {
 		printf %s "$2" >/root/phrase && virsh -q secret-set-value "$1" --file /root/phrase --plain' - $key $phrase
 }
 gets_encrypted_disk() {
-	gets_key && on "$host" qemu-img create -q -f luks --object secret,id=s,file=/root/phrase -o key-secret=s,iter-time=10 "$vm_dir/luks" 16M &&
+	gets_key && on "$host" qemu-img create -q -f luks --object secret,id=s,file=/root/phrase -o key-secret=s,iter-time=10,hash-alg=sha512 "$vm_dir/luks" 16M &&
 		attach "<disk type='file'><driver name='qemu' type='raw' cache='none'/><source file='$vm_dir/luks'/><target dev='vdp' bus='virtio'/>
 			<encryption format='luks'><secret type='passphrase' uuid='$key'/></encryption></disk>" && job "$host" restart vm1
 }

@@ -80,7 +80,7 @@ act_secret_on_one_host() {
 	local uuid
 	uuid=5d0c1a52-7b1e-4c55-9a3e-$(printf %012d "$n")
 	on "$host" bash -c 'printf only-for-this-test >/root/phrase &&
-		qemu-img create -q -f luks --object secret,id=s,file=/root/phrase -o key-secret=s,iter-time=10 "$1" 16M' - "$vm_dir/l$n" &&
+		qemu-img create -q -f luks --object secret,id=s,file=/root/phrase -o key-secret=s,iter-time=10,hash-alg=sha512 "$1" 16M' - "$vm_dir/l$n" &&
 		define_object "$host" secret "<secret private='yes'><uuid>$uuid</uuid></secret>" &&
 		virsh_on "$host" secret-set-value "$uuid" --file /root/phrase --plain &&
 		add_device "$host" "$(disk_xml "$vm_dir/l$n" "<encryption format='luks'><secret type='passphrase' uuid='$uuid'/></encryption>" |

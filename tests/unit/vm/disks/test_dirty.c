@@ -116,7 +116,8 @@ static void the_advice_for_an_encrypted_image_has_its_key(void **)
 	char advice[VM_DIRTY_ADVICE];
 	assert_true(scratch_holds(
 	    "rm -f unit/*; s='--object secret,id=key,data=x'; $c $s -o lazy_refcounts=on,"
-	    "encrypt.format=luks,encrypt.key-secret=key,encrypt.iter-time=10 unit/base 64M;"
+	    "encrypt.format=luks,encrypt.key-secret=key,encrypt.iter-time=10,"
+	    "encrypt.hash-alg=sha512 unit/base 64M;"
 	    "(qemu-io $s -t writeback -c 'write 0 1M' -c flush -c 'sigraise 9' --image-opts "
 	    "file.filename=unit/base,driver=qcow2,encrypt.key-secret=key || :) >log 2>&1;"
 	    "$c -u -b @/unit/base -F qcow2 unit/top 64M"));

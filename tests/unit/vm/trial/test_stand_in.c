@@ -40,7 +40,7 @@ static void sound_images_pass(void **)
 	    "$c -o compat=0.10 -u -b missing -F raw image 1M",
 	    "$c -o data_file=data,extended_l2=on,compression_type=zstd image 1M",
 	    "$c --object secret,id=s,data=x -o encrypt.format=luks,encrypt.key-secret=s,"
-	    "encrypt.iter-time=10 image 1M",
+	    "encrypt.iter-time=10,encrypt.hash-alg=sha512 image 1M",
 	    "$c image 1M; qemu-img snapshot -c one image; qemu-img bitmap --add image b",
 	    "$c -o lazy_refcounts=on image 1M; (qemu-io -t writeback -c 'write 0 1M' -c flush "
 	    "-c 'sigraise 9' image || :) >log 2>&1",
