@@ -16,7 +16,9 @@ check "no job is half done" wait_for 20 job_is "$host" none
 need "a snapshot" job "$host" snapshot vm1
 export VT_STEP_FINE=1
 need "the power fails between two files of a revert" interrupt_job "$host" "renameat vm1.xml" "$host" revert vm1 --yes
-need "$second has the unit" eval 'lab boot "$lab_name" "$host" && wait_for 200 explains "$second" "^state: PRIM" && becomes_mirrored'
+# A host that boots before it is fenced would be switched off again.
+need "$second has the unit" wait_for 200 state_is "$second" ALONE
+need "$host returns" eval 'lab boot "$lab_name" "$host" && wait_for 200 explains "$second" "^state: PRIM" && becomes_mirrored'
 check "status names the revert" wait_for 20 shows "$second" 'vmtwin revert vm1' || note "$(job "$second" status vm1)"
 need "a copy that lacks its image" on "$second" bash -c 'mkdir /srv/wrong && cp "$1/vm1.xml" /srv/wrong/' - "$vm_dir"
 need "a restore fails" says 1 'nothing was changed' job "$second" restore vm1 --from /srv/wrong --yes

@@ -43,9 +43,12 @@ check "witness back" wait_for 10 fact "$primary" reached
 # Whatever becomes of the prober: silence is not an answer, and it is started again.
 prober() { quiet_on "$1" pgrep -x vmtwin-witness; }
 is_new_prober() { local now; now=$(prober "$1") && [ "$now" != "$2" ]; }
-was=$(prober "$primary")
+# Status shows it for only a second, which a busy machine can miss.
+silences() { quiet_on "$primary" grep -c 'no witness answers as needed' /var/log/vmtwind.out; }
+has_more_silences() { [ "$(silences)" -gt "$1" ]; }
+was=$(prober "$primary") before=$(silences)
 check "prober stopped" on "$primary" kill -STOP "$was"
-check "prober stopped: told" wait_for 10 fact "$primary" not-reached
+check "prober stopped: told" wait_for 10 has_more_silences "$before"
 check "prober stopped: replaced" wait_for 10 is_new_prober "$primary" "$was"
 check "prober stopped: the witness is reached again" wait_for 10 fact "$primary" reached
 was=$(prober "$primary")
