@@ -31,7 +31,7 @@ letter_after_moves() { # HOST POINT
 
 need "the VM gets a second disk" restarts_with ''
 need "both are green" becomes_green
-check "without a repository" says 1 'backup.conf' job host1 view vm1 --backup -- true
+check "without a repository" says 1 'no backups are configured.*backup --init' job host1 view vm1 --backup -- true
 
 for engine in borg restic; do
 	use_engine $engine
