@@ -66,7 +66,12 @@ int errand_group_join_named(struct errand_group *group, const char *name, struct
 
 int errand_group_join(struct errand_group *group, struct vt_fail *fail)
 {
-	return errand_group_join_named(group, GROUP, fail);
+	uint64_t end_ns = vt_boottime_in_ms(SEND_MS);
+	int rc;
+	while ((rc = errand_group_join_named(group, GROUP, fail)) == -EBUSY &&
+	       vt_boottime_ns() < end_ns)
+		poll(NULL, 0, AGAIN_MS);
+	return rc;
 }
 
 int errand_groups(void (*each)(void *ctx, const char *group), void *ctx)

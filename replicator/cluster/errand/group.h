@@ -20,8 +20,8 @@ struct errand_group {
 };
 
 /*
- * Joins the errands' group; the caller sets the callbacks. Returns 0, or a negative errno with a
- * message in fail.
+ * Joins the errands' group, and waits up to 10 s for a corosync that is busy. The caller sets the
+ * callbacks. Returns 0, or a negative errno with a message in fail.
  */
 int errand_group_join(struct errand_group *group, struct vt_fail *fail);
 /*

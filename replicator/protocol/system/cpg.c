@@ -101,7 +101,8 @@ static int join(struct vt_cpg *cpg, const char *group, struct vt_fail *fail)
 	if (rc == CS_OK)
 		rc = cpg_join(cpg->handle, &name);
 	if (rc != CS_OK)
-		return vt_fail(fail, -EAGAIN, "corosync does not let us join group %s: %s", group,
+		return vt_fail(fail, rc == CS_ERR_TRY_AGAIN ? -EBUSY : -EAGAIN,
+			       "corosync does not let us join group %s: %s", group,
 			       cs_strerror(rc));
 	return 0;
 }

@@ -30,7 +30,8 @@ struct vt_cpg;
 /*
  * Connects to corosync and joins `group`. It blocks while corosync hangs, so the caller must guard
  * against that. Returns 0 and sets *out, which the caller closes, or a negative errno with a
- * message in `fail`: -EAGAIN if corosync does not run, or not yet.
+ * message in `fail`: -EAGAIN if corosync does not run, or not yet; -EBUSY while it forms a
+ * ring, or has not finished this process's last leave of the group.
  */
 int vt_cpg_open(struct vt_cpg **out, const char *group, const struct vt_cpg_ops *ops, void *ctx,
 		struct vt_fail *fail);
