@@ -43,7 +43,8 @@ for name in pe-input-series-max pe-warn-series-max pe-error-series-max; do
 done
 for part in ${VT_PARTS:-blocked stopped killed}; do
 	primary=$(vm_host) second=$(other "$primary") reads=$(founds) worker=$(worker_pid "$primary")
-	need "$part: the cluster is idle" on "$primary" timeout 60 crm_resource --wait
+	# After the hosts have met, Pacemaker may wait 80 s for a monitor that it has cancelled (TRAPS.md).
+	need "$part: the cluster is idle" on "$primary" timeout 120 crm_resource --wait
 	"$part" || fail "$part: $primary is not cut off" || exit
 	began=$SECONDS
 	need "$part: $second starts the VM" wait_for 120 qemu_of "$second"
