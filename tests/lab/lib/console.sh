@@ -10,7 +10,9 @@ fi
 . "$test_home/lib/cockpit.sh"
 # shellcheck source=SCRIPTDIR/../../machines/lib/page.sh
 . "$repo/tests/machines/lib/page.sh"
-readonly network=127.0.0 port=${VT_PORT:-9098} # so host1 is this machine, for the browser
+readonly network=127.0.0 # so host1 is this machine, for the browser
+# Labs that run side by side have different networks.
+port=${VT_PORT:-$((19000 + $(sed -n 's/^lab_net=//p' "$lab_dir/conf")))}
 
 leave() { [ -z "${cockpit_pid:-}" ] || { kill "$cockpit_pid" && wait "$cockpit_pid"; }; }
 trap leave EXIT
