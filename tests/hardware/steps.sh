@@ -74,8 +74,10 @@ is_drilled() { # HOST OPTION...
 	wait $drill && return $seen
 }
 
+# The repository is on that host's own disk, so the other one cannot use it.
 backs_up() { # HOST
-	put "$1" /etc/vmtwin/backup.conf <<<'borg = /srv/vms' && typed "$1" vmtwin backup --init && typed "$1" vmtwin backup vm1
+	put "$1" /etc/vmtwin/backup.conf <<<'borg = /srv/vms' && says 1 'cannot use the repository' typed "$1" vmtwin backup --init &&
+		typed "$1" vmtwin backup vm1
 }
 
 # The directory shows that the destination's QEMU has listened for the memory itself.

@@ -75,7 +75,7 @@ full() {
 	what="$engine, the repository is full"
 	need "$what: a small one" on "$second" bash -c 'mkdir -p /srv/small && mount -t tmpfs -o size=16M small /srv/small'
 	configure "$engine = /srv/small/vms" "patience_s = 20"
-	need "$what: it is made" on "$second" vmtwin backup --init
+	need "$what: it is made" make_local_repository "$second"
 	check "$what: it fails" says 1 "no backup was made" on "$second" vmtwin backup vm1
 	check "$what: it lists nothing" says 0 "has no backup" on "$second" vmtwin backup --list
 	on "$second" umount /srv/small

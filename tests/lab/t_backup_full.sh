@@ -24,7 +24,7 @@ for what in ${VT_PARTS:-borg served restic}; do
 	[ "$what" != restic ] || engine=restic spare=0
 	[ "$what" != served ] || address=ssh://nas$repository
 	need "$what: a disk" on "$second" bash -c 'mkdir -p /srv/small && mount -t tmpfs -o size=1G small /srv/small'
-	need "$what: a repository" eval 'nas_begins && keep all && job "$second" backup --init && copy_settings "$second"'
+	need "$what: a repository" eval 'nas_begins && keep all && make_local_repository "$second" && copy_settings "$second"'
 	need "$what: a backup" job "$second" backup vm1
 	point=$(points "$second")
 	for day in 1 2 3; do need "$what: an old point" old_point $day; done

@@ -30,6 +30,8 @@ copy_settings() { # FROM
 configure() { # LINE...
 	on_both bash -c 'umask 077 && printf "%s\n" "$@" >/etc/vmtwin/backup.conf && sync -f /etc/vmtwin' - "$@"
 }
+# The configured repository is on a disk of HOST alone, so the other one cannot use it.
+make_local_repository() { says 1 "$(other "$1") cannot use the repository" on "$1" vmtwin backup --init; } # HOST
 # The pair forgets its last backups, so only the repository can tell that none is due.
 forget_records() { on_both bash -c 'rm -rf /var/lib/vmtwin/outcomes/*'; }
 backups_end() {
