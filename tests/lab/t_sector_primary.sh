@@ -37,9 +37,12 @@ sick_begins
 need "vmtwin-watch runs" watch_begins
 check "status names the disk" wait_for 60 shows "$second" "disk of $primary: .* 3 bad sectors.*vmtwin standby $primary"
 # shellcheck disable=SC2046 # words
-need "a hundred more go bad" spoil_file "$primary" $cold $(seq 0 65536 $((99 * 65536)))
+need "96 more go bad" spoil_file "$primary" $cold $(seq 0 65536 $((95 * 65536)))
 check "all are read" on "$primary" bash -c "dd if=$vm_dir/$cold bs=64k iflag=direct status=none | cmp - /run/world/$cold"
 check "and repaired" disk_is_well "$primary"
+# The hundredth begins the move, which is refused while a reader has a file open.
+need "one more goes bad" spoil "$primary"
+check "it is read" reads_sector "$primary" "$vm_dir"
 check "the VM leaves that disk" wait_for 120 vm_runs_on "$second"
 check "which is not ready any more" wait_for 60 shows "$second" "$primary +SECOND +orange.*keeps losing sectors"
 need "the guest writes" goes_on 20
