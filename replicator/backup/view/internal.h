@@ -16,7 +16,6 @@
 #include "backup/view/view.h"
 
 #define VIEW_NAMES_MAX 4096
-#define VIEW_PIECE (1u << 20) /* the most bytes that are read at once */
 
 /* What the server reports to its parent, in shared memory. */
 struct view_shared {
@@ -25,6 +24,11 @@ struct view_shared {
 	_Atomic uint64_t read_bytes;
 	bool lasted;
 	struct vt_fail fail;
+	struct view_birth {
+		uint64_t inode, ns;
+	} birth[VIEW_NAMES_MAX]; /* in the order of the server's files */
+	size_t written_bytes;
+	uint8_t written[STORE_WRITTEN_MAX];
 };
 
 struct view_file {

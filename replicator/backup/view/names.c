@@ -14,6 +14,16 @@
 
 #include "backup/view/internal.h"
 
+static struct view_birth birth_of(const char *path)
+{
+	struct statx st;
+	if (statx(AT_FDCWD, path, AT_SYMLINK_NOFOLLOW, STATX_INO | STATX_BTIME, &st) < 0 ||
+	    !(st.stx_mask & STATX_BTIME))
+		return (struct view_birth){};
+	uint64_t ns = (uint64_t)st.stx_btime.tv_sec * 1000 * VT_NS_PER_MS + st.stx_btime.tv_nsec;
+	return (struct view_birth){st.stx_ino, ns};
+}
+
 static int take_file(struct view_server *s, struct view_name *n, const char *path)
 {
 	n->file = NULL;
@@ -21,6 +31,7 @@ static int take_file(struct view_server *s, struct view_name *n, const char *pat
 		n->file = view_file_of(s, n->st.st_ino);
 	if (n->file)
 		return 0;
+	s->shared->birth[s->files] = birth_of(path);
 	n->file = &s->file[s->files++];
 	s->shared->data_bytes += (uint64_t)n->st.st_blocks * 512;
 	return view_file_open(n->file, s->store, path, &n->st);

@@ -16,6 +16,7 @@
 #include <sys/syscall.h>
 #include <unistd.h>
 
+#include "base/os/passed_fd.h"
 #include "base/paths.h"
 #include "base/text/advice.h"
 #include "protocol/ipc/ask_worker.h"
@@ -104,19 +105,35 @@ static void need(struct view_server *s, int rc, const char *what)
 		view_die(s, rc, "%s in %s: %s", what, s->options->unit->store, strerror(-rc));
 }
 
-static void take_moment(struct view_server *s)
+static void answer(const struct view_server *s, enum view_answer what)
+{
+	send(s->worker, &(uint8_t){what}, 1, MSG_NOSIGNAL);
+}
+
+static bool hashes(const struct view_server *s)
+{
+	return s->options->hashes && s->shared->written_bytes > 0;
+}
+
+/* `written` is the descriptor that has come with the message, or -1. */
+static void take_moment(struct view_server *s, int written)
 {
 	pthread_t readers;
+	ssize_t len = pread(written, s->shared->written, sizeof s->shared->written, 0);
+	s->shared->written_bytes = len > 0 ? (size_t)len : 0;
+	close(written);
 	s->shared->moment = time(NULL);
 	need(s, view_list_names(s), "its files cannot be opened");
 	need(s, -pthread_create(&readers, NULL, view_mount, s), "its files cannot be served");
+	answer(s, hashes(s) ? VIEW_HASHES : VIEW_DONE);
 }
 
 static void hear_worker(struct view_server *s)
 {
 	uint8_t packet[VIEW_MSG_SIZE + 1];
 	struct view_msg msg;
-	ssize_t len = recv(s->worker, packet, sizeof packet, 0);
+	int written;
+	ssize_t len = vt_receive_with_fd(s->worker, packet, sizeof packet, &written);
 	if (len < 0 && errno == ECONNRESET) /* The worker's last message can still be read. */
 		return;
 	if (len <= 0 || view_msg_decode(&msg, packet, (size_t)len) < 0)
@@ -125,13 +142,15 @@ static void hear_worker(struct view_server *s)
 		view_die(s, ends[msg.kind].code, "%s", ends[msg.kind].text);
 	if (msg.kind == VIEW_GROW && !view_has_room(s->store, msg.length))
 		need(s, -ENOSPC, "");
+	if (msg.kind == VIEW_MOMENT && s->names == 0) {
+		take_moment(s, written);
+		return;
+	}
 	struct view_file *f = view_file_of(s, msg.inode);
-	if (msg.kind == VIEW_MOMENT && s->names == 0)
-		take_moment(s);
-	else if (f && view_is_intact(s))
+	if (f && view_is_intact(s))
 		need(s, view_file_save(f, s->store, msg.offset, msg.length),
 		     "old data cannot be saved");
-	send(s->worker, "", 1, MSG_NOSIGNAL);
+	answer(s, VIEW_DONE);
 }
 
 /* The parent has finished, or was killed. */
@@ -142,6 +161,15 @@ static void __attribute__((noreturn)) leave(struct view_server *s)
 	umount2(s->directory, MNT_DETACH | UMOUNT_NOFOLLOW);
 	rmdir(s->directory);
 	_exit(0);
+}
+
+/* The parent sends only view_note_hashed(). */
+static void hear_parent(struct view_server *s)
+{
+	if (read(s->parent, &(char){0}, 1) != 1)
+		leave(s);
+	if (hashes(s))
+		answer(s, VIEW_HASHED);
 }
 
 void view_serve(struct view_server *s)
@@ -162,7 +190,7 @@ void view_serve(struct view_server *s)
 		need(s, view_has_room(s->store, 0) ? 0 : -ENOSPC, "");
 		poll(fds, 2, ROOM_POLL_MS);
 		if (fds[1].revents && view_is_intact(s))
-			leave(s);
+			hear_parent(s);
 		if (fds[0].revents)
 			hear_worker(s);
 		else if (s->names == 0 && vt_boottime_ns() > end_ns)

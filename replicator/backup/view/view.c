@@ -110,6 +110,24 @@ uint64_t view_bytes_read(const struct view *v)
 	return v->shared->read_bytes;
 }
 
+struct store_written *view_written(const struct view *v, struct store_written_head *head)
+{
+	return store_written_decode(head, v->shared->written, v->shared->written_bytes);
+}
+
+uint64_t view_birth_of(const struct view *v, uint64_t inode)
+{
+	for (size_t i = 0; i < VIEW_NAMES_MAX; i++)
+		if (v->shared->birth[i].inode == inode)
+			return v->shared->birth[i].ns;
+	return 0;
+}
+
+void view_note_hashed(const struct view *v)
+{
+	send(v->end_fd, "", 1, MSG_NOSIGNAL);
+}
+
 int view_close(struct view *v, struct vt_fail *fail)
 {
 	struct pollfd gone = {.fd = v->end_fd, .events = POLLRDHUP};
@@ -120,11 +138,12 @@ int view_close(struct view *v, struct vt_fail *fail)
 		waitpid(v->server, NULL, ended ? 0 : WNOHANG);
 	close(v->end_fd);
 	clear(v->directory);
-	const struct view_shared result = {.lasted = v->shared->lasted, .fail = v->shared->fail};
+	const bool lasted = v->shared->lasted;
+	const struct vt_fail why = v->shared->fail;
 	munmap(v->shared, sizeof *v->shared);
-	if (result.lasted)
+	if (lasted)
 		return 0;
-	if (result.fail.code)
-		return vt_fail(fail, result.fail.code, "%s", result.fail.text);
+	if (why.code)
+		return vt_fail(fail, why.code, "%s", why.text);
 	return vt_fail(fail, -ECHILD, "the view's process was killed, or hangs");
 }

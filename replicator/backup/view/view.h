@@ -10,6 +10,10 @@
 #include <sys/types.h>
 
 #include "base/conf/unitconf.h"
+#include "mirror/store/written.h"
+
+/* The most bytes that are read at once. Only whole pieces are shown as holes. */
+#define VIEW_PIECE (1u << 20)
 
 struct view_options {
 	const struct vt_unitconf *unit;
@@ -21,6 +25,7 @@ struct view_options {
 	/* read limit; with 0, readers are limited only to half of the disk's time */
 	uint64_t bytes_per_s;
 	const char *run_dir; /* NULL: VT_RUN_DIR */
+	bool hashes;	     /* the caller means to call view_note_hashed() */
 };
 
 struct view {
@@ -39,6 +44,18 @@ struct view {
 int view_open(struct view *v, const struct view_options *options, struct vt_fail *fail);
 /* Returns the number of bytes that readers have read from the open view so far. */
 uint64_t view_bytes_read(const struct view *v);
+/*
+ * Returns the segments that were written between the table of hashes that *head names and the
+ * view's moment. The caller frees them. Returns NULL if the mirror cannot track them.
+ */
+struct store_written *view_written(const struct view *v, struct store_written_head *head);
+/*
+ * Returns the birth time of the view's file with this inode number, in nanoseconds, or 0 if that is
+ * not known. It tells the file from earlier ones that had its number.
+ */
+uint64_t view_birth_of(const struct view *v, uint64_t inode);
+/* Tells the mirror that the table of hashes of this view is durable, with the id next_table. */
+void view_note_hashed(const struct view *v);
 /*
  * Ends the view, unmounts it and removes its directory. Returns 0 if the view was intact until now.
  * Otherwise returns a negative errno, and `fail` says what has ended it earlier.

@@ -73,6 +73,7 @@ static void write_step(struct path_op *op)
 		finish(op, fd);
 		return;
 	}
+	store_note_change(op->inode, off, off + len);
 	struct io_uring_sqe *sqe = ring_sqe(op->path->ring);
 	io_uring_prep_write(sqe, fd, mem, (unsigned)len, off);
 	op->io.done = write_cqe;
@@ -265,8 +266,16 @@ static void zero_cqe(struct ring_op *io, int res, bool more)
 		size_cqe(io, res, more);
 }
 
+/* Returns true if op changes neither content nor size, so the older copy need not save anything. */
+static bool only_space(const struct path_op *op)
+{
+	return (op->zero_mode & ~FRAME_IF_ROOM) == FALLOC_FL_KEEP_SIZE;
+}
+
 static void zero_step(struct path_op *op)
 {
+	if (!only_space(op))
+		store_note_change(op->inode, op->offset, op->offset + op->length);
 	struct io_uring_sqe *sqe = ring_sqe(op->path->ring);
 	int mode = (int)(op->zero_mode & ~FRAME_IF_ROOM);
 	io_uring_prep_fallocate(sqe, op->rw_fd, mode, op->offset, op->length);
@@ -290,12 +299,6 @@ static void zero_begin(struct path_op *op, int res)
 		finish(op, -ENOSPC);
 	else
 		zero_step(op);
-}
-
-/* Returns true if op changes neither content nor size, so the older copy need not save anything. */
-static bool only_space(const struct path_op *op)
-{
-	return (op->zero_mode & ~FRAME_IF_ROOM) == FALLOC_FL_KEEP_SIZE;
 }
 
 void local_zero(struct path_op *op, void (*done)(struct path_op *op, int res))

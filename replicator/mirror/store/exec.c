@@ -159,10 +159,26 @@ void *store_older_owner(const struct store *store)
 	return store->keeper;
 }
 
+void store_on_change(struct store *store, store_change change, void *ctx)
+{
+	store->change = change;
+	store->change_ctx = ctx;
+}
+
+void store_note_change(const struct store_inode *inode, uint64_t start, uint64_t end)
+{
+	const struct store *s = inode->store;
+	if (s->change)
+		s->change(s->change_ctx, inode->ino, start, end);
+}
+
 static int make_shorter(struct store_inode *file, uint64_t size, uint64_t old_size)
 {
 	const struct store *s = file->store;
-	if (s->shrink && size < old_size)
+	if (size >= old_size)
+		return 0;
+	store_note_change(file, size, old_size);
+	if (s->shrink)
 		return s->shrink(s->keeper, file, size, old_size);
 	return 0;
 }

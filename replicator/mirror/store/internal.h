@@ -27,6 +27,8 @@ struct store {
 	void *end_ctx;
 	void (*flush_file)(void *ctx, struct store_inode *inode);
 	void *flush_ctx;
+	store_change change;
+	void *change_ctx;
 	store_shrink shrink;
 	void *keeper;
 	bool making_room;

@@ -87,6 +87,14 @@ void store_on_end(struct store *store, void (*end)(void *ctx, int fd), void *ctx
 void store_on_crowd(struct store *store, void (*flush)(void *ctx, struct store_inode *inode),
 		    void *ctx);
 /*
+ * Receives a byte range [start, end) of the file `ino` whose content is about to change.
+ */
+typedef void (*store_change)(void *ctx, uint64_t ino, uint64_t start, uint64_t end);
+/* Sets the callback for store_note_change and for truncations, or with NULL removes it. */
+void store_on_change(struct store *store, store_change change, void *ctx);
+/* Announces a change of content. Whoever writes to a file of the store must call it first. */
+void store_note_change(const struct store_inode *inode, uint64_t start, uint64_t end);
+/*
  * Returns true if files are written faster than they are flushed, so that too many descriptors are
  * open. Writers must then wait for some flushes.
  */

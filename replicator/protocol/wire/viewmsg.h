@@ -2,7 +2,8 @@
 /*
  * Messages from a worker to a view's server, on the socket VT_RUN_DIR/UNIT.VIEW_SUFFIX: kind u8,
  * inode u64, offset u64, length u64. The server answers the first three kinds with one byte, in
- * their order. Any other kind says why the view is over, and is the last message.
+ * their order. Any other kind says why the view is over, and is the last message. VIEW_MOMENT may
+ * bring a descriptor, whose file lists the written segments (mirror/store/written.h).
  */
 #ifndef VMTWIN_PROTOCOL_WIRE_VIEWMSG_H
 #define VMTWIN_PROTOCOL_WIRE_VIEWMSG_H
@@ -27,6 +28,13 @@ enum view_kind {
 	VIEW_RESYNC,
 	VIEW_STOPS,
 	VIEW_KINDS
+};
+
+enum view_answer {
+	VIEW_DONE,
+	/* Only if VIEW_MOMENT has brought that descriptor: */
+	VIEW_HASHES, /* answers it, and says that the view's files will be hashed */
+	VIEW_HASHED, /* follows at any time, and answers nothing: the hashes are durable */
 };
 
 struct view_msg {

@@ -216,10 +216,12 @@ void activity_log_write(struct activity_log *l)
 	uint64_t offset;
 	if (l->writing || !l->open)
 		return;
-	if (!l->next.id && (l->fd < 0 || !store_activity_is_behind(l->regions)))
+	/* Until the next file may begin, the present one takes the marks. */
+	bool renews = l->next.id && written_allows_log(path, l->next.id);
+	if (!renews && (l->fd < 0 || !store_activity_is_behind(l->regions)))
 		return;
 	l->error = 0;
-	if (l->next.id)
+	if (renews)
 		renew(l);
 	l->writing = true;
 	path_aside_begins(path);

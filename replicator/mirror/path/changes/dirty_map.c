@@ -231,7 +231,8 @@ void changes_write(struct data_path *path)
 bool changes_writing(const struct data_path *path)
 {
 	const struct activity_log *l = changes_activity_log(path);
-	return path->changes && (path->changes->writing || (l && l->writing));
+	const struct changes *c = path->changes;
+	return c && (c->writing || c->written.writing || (l && l->writing));
 }
 
 /* Closes the map's file, which stays as it is until a new one takes its place. */
@@ -267,6 +268,7 @@ void changes_begin(struct data_path *path, uint64_t since)
 	forget(path);
 	activity_log_forget(path);
 	c->turn++;
+	c->base = since;
 	if (since)
 		c->map = store_map_new(c->place, since, c->records);
 }
@@ -284,6 +286,8 @@ void changes_rebase(struct data_path *path, uint64_t was, uint64_t since, bool s
 		    void (*done)(void *ctx), void *ctx)
 {
 	struct changes *c = path->changes;
+	if (c)
+		c->base = since;
 	if (!changes_map(path) && c) {
 		c->turn++;
 		c->map = store_map_new(c->place, since, c->records);
@@ -314,6 +318,7 @@ void changes_persist_in_flight(struct data_path *path, void (*done)(void *ctx), 
 void changes_free(struct data_path *path)
 {
 	struct changes *c = path->changes;
+	written_free(path);
 	activity_log_close(c->activity_log);
 	forget(path);
 	close(c->dir);
@@ -347,6 +352,7 @@ void changes_close(struct data_path *path, bool whole)
 		       "the map of changes in %s cannot be written: %s. The next resynchronisation "
 		       "compares everything",
 		       c->meta_dir, strerror(-rc));
+	written_close(path, whole);
 	/* On a disk that has failed, more may be wrong than what was changed lately. */
 	if (!whole && (store_activity_remove(c->meta_dir, &fail) < 0 ||
 		       (c->stages.receives && store_map_remove(c->meta_dir, &fail) < 0)))

@@ -8,6 +8,7 @@
 
 #include "protocol/core/stage.h"
 #include "mirror/path/changes/marks.h"
+#include "mirror/path/changes/written.h"
 
 #define CHANGES_PIECE 65536u
 #define RECENT_REMOVALS 256
@@ -40,6 +41,8 @@ struct changes {
 	uint64_t place;
 	uint32_t records; /* the number of records that a new map gets */
 	struct activity_log *activity_log;
+	struct written written;
+	uint64_t base;	       /* the metadata's map_base, or what it is about to become */
 	struct store_map *map; /* what the peer may lack; NULL if that is not known */
 	int fd;		       /* the map's file; -1 if there is no valid one */
 	bool is_new;	       /* the file has no name yet */

@@ -81,6 +81,7 @@ int changes_open(struct changes **out, const char *meta_dir, const char *data_di
 		return vt_fail(fail, -ENOMEM, "no memory for the map of changes");
 	}
 	strcpy(c->meta_dir, meta_dir);
+	c->base = since;
 	c->fd = c->left_fd = -1;
 	c->waiting.tail = &c->waiting.head;
 	c->records = records_for(data_dir);
@@ -156,6 +157,7 @@ void changes_attach(struct data_path *path, struct changes *c)
 	c->turn = 1;
 	if (c->activity_log)
 		c->activity_log->path = path;
+	written_open(path);
 	if (!changes_map(path))
 		return;
 	c->stages.forgets = store_map_stage(changes_map(path)).crashed;

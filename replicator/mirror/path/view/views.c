@@ -7,6 +7,8 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
+#include "base/os/passed_fd.h"
+#include "mirror/path/changes/written.h"
 #include "mirror/path/stream/frames.h"
 
 #define ASKED_MAX 64 /* unanswered requests, so that the socket always has room */
@@ -27,6 +29,7 @@ struct path_view {
 	void *ctx;
 	enum { BEFORE_MOMENT, AT_MOMENT, AFTER_MOMENT } stage;
 	bool over;
+	uint64_t table; /* the id for a table of hashes of this view */
 	struct ring_timer limit;
 	struct path_queue waiting;
 	/* The first waiting operation that the server has not been asked about. */
@@ -38,11 +41,17 @@ struct path_view {
 	} known[KNOWN];
 };
 
-static bool send_view_msg(int fd, const struct view_msg *msg)
+/* `passed` is a descriptor that goes with the message, or -1. */
+static bool send_with(int fd, const struct view_msg *msg, int passed)
 {
 	uint8_t packet[VIEW_MSG_SIZE];
 	view_msg_encode(msg, packet);
-	return send(fd, packet, sizeof packet, MSG_DONTWAIT | MSG_NOSIGNAL) == sizeof packet;
+	return vt_send_with_fd(fd, packet, sizeof packet, passed) == sizeof packet;
+}
+
+static bool send_view_msg(int fd, const struct view_msg *msg)
+{
+	return send_with(fd, msg, -1);
 }
 
 /*
@@ -68,6 +77,7 @@ static void forget(struct path_view *v)
 {
 	ring_timer_cancel(v->path->ring, &v->limit);
 	v->path->view[v->place] = NULL;
+	written_hashing_ends(v->path, v->table, false);
 	path_release_range(v->op);
 	path_op_free(v->op);
 	close(v->fd);
@@ -187,10 +197,14 @@ static void let_go(struct path_view *v)
 
 static void listen_to(struct path_view *v);
 
-static void take_answer(struct path_view *v)
+static void take_answer(struct path_view *v, enum view_answer answer)
 {
-	if (v->stage == AT_MOMENT) {
+	if (answer == VIEW_HASHED) {
+		written_hashing_ends(v->path, v->table, true);
+	} else if (v->stage == AT_MOMENT) {
 		v->stage = AFTER_MOMENT;
+		if (answer == VIEW_HASHES)
+			written_hashing_begins(v->path, v->table);
 		path_release_range(v->op);
 	} else if (v->asked > 0) {
 		v->asked--;
@@ -206,11 +220,11 @@ static void on_socket(struct ring_op *io, int res, bool more)
 	ssize_t got = 0;
 	(void)res, (void)more;
 	while (!v->over) {
-		char answer;
+		uint8_t answer;
 		got = recv(v->fd, &answer, 1, MSG_DONTWAIT);
 		if (got <= 0)
 			break;
-		take_answer(v);
+		take_answer(v, answer);
 	}
 	if (v->over || got == 0 || errno != EAGAIN) {
 		end(v, VIEW_STOPS);
@@ -246,6 +260,16 @@ static void on_limit(struct ring_timer *t)
 
 /* ---- the moment ------------------------------------------------------------------------------ */
 
+static bool send_moment(struct path_view *v)
+{
+	v->table = vt_random_u64() | 1;
+	int written = written_export(v->path, v->table);
+	bool is_sent = send_with(v->fd, &(struct view_msg){.kind = VIEW_MOMENT}, written);
+	if (written >= 0)
+		close(written);
+	return is_sent;
+}
+
 /* All earlier changes are done, and no later one has begun: a power cut could leave this (S2). */
 static void at_moment(struct path_op *op)
 {
@@ -256,7 +280,7 @@ static void at_moment(struct path_op *op)
 		end(v, VIEW_RESYNC);
 	else if (path->disk_error || stream_has_gap(path) || !v->fit(v->ctx))
 		end(v, VIEW_UNFIT);
-	else if (!send_view_msg(v->fd, &(struct view_msg){.kind = VIEW_MOMENT}))
+	else if (!send_moment(v))
 		end(v, VIEW_STOPS);
 	listen_to(v);
 }
