@@ -12,7 +12,7 @@ DESTDIR ?=
 SAN ?=
 CC := gcc
 
-PKGS := glib-2.0 fuse3 liburing gnutls libqb libcpg libquorum libcmap libcfg libvotequorum libcorosync_common libvirt libvirt-qemu libxxhash liblz4 libzstd libxml-2.0 json-c libcurl libcrypt
+PKGS := glib-2.0 fuse3 liburing gnutls libqb libcpg libquorum libcmap libcfg libvotequorum libcorosync_common libvirt libvirt-qemu libxxhash liblz4 libzstd libxml-2.0 json-c libcurl libcrypt libarchive
 system_includes = $(patsubst -I%,-isystem %,$(shell pkg-config --cflags $(1) 2>/dev/null))
 WARN := -Wall -Wextra -Wshadow -Wstrict-prototypes -Wmissing-prototypes -Wpointer-arith \
 	-Wwrite-strings -Wvla -Wformat=2 -Wundef -Wimplicit-fallthrough -Wnull-dereference
@@ -152,7 +152,7 @@ COMPLETIONS := $(PREFIX)/share/bash-completion/completions
 # Beside vmtwind.service: the first two order the services that a VM needs. The timers are not enabled by installing them.
 SYSTEMD_FILES := resource-agents-deps.target.d/vmtwin.conf virt-guest-shutdown.target.d/vmtwin.conf corosync-qdevice.service.d/vmtwin.conf \
 	vmtwin-verify@.service vmtwin-verify@.timer vmtwin-metrics.service vmtwin-metrics.timer vmtwin-backup.service vmtwin-backup.timer \
-	vmtwin-drill.service vmtwin-drill.timer vmtwin-verify.service vmtwin-verify.timer vmtwin-update.service
+	vmtwin-backup-frequent.service vmtwin-backup-frequent.timer vmtwin-drill.service vmtwin-drill.timer vmtwin-verify.service vmtwin-verify.timer vmtwin-update.service
 SERVICES := vmtwind.service vmtwin-watch.service
 MONITORING := $(addprefix packaging/monitoring/,prometheus-rules.yml grafana-dashboard.json)
 CONSOLE := $(addprefix console/,index.html manifest.json console.css) $(wildcard console/*.js)

@@ -9,6 +9,7 @@ import { age, bytes, capital, date, duration } from "./words.js";
 
 /** @type {Record<string, [Colour, string] | undefined>} */
 const RESULTS = { booted: ["green", "Booted"], failed: ["orange", "Failed"] };
+const FREQUENT_SHOWN = 6;
 const HINT = "A mirror does not help against fire, ransomware or a wrong click. For nightly backups, run `vmtwin backup --init --borg ADDRESS`.";
 
 /** @param {Outcome} outcome */
@@ -35,12 +36,13 @@ export function backupHint(state) {
 
 /** For a row of the overview. @param {Unit} unit */
 export function backupCell(unit) {
-	const { good, failed, overdue, drill: last, running, repository_alarm: trouble } = unit.backups ?? {};
+	const { good, failed, overdue, doubt, drill: last, running, repository_alarm: trouble } = unit.backups ?? {};
 	const busy = Object.entries(running ?? {}).map(([name, task]) => `${capital(name)} runs${task.progress === undefined ? "" : `: ${task.progress}%`}`);
 	const words = good ? ago(good) : "None";
 	return h("td.backup", {},
 		h("p", {}, h("span.narrow.note", { "aria-hidden": "true" }, "Last backup"), overdue ? badge("orange", good ? `Overdue: ${words}` : "Overdue") : words),
 		failed && h("p", {}, badge("orange", "Backup failed")),
+		doubt && h("p", {}, badge("orange", "Hashes in doubt")),
 		trouble && h("p", {}, badge("orange", "Check the repository")),
 		last && (last.result === "failed" ? h("p", {}, badge("orange", "Drill failed")) : h("p.note", {}, `Drill: ${last.result}`)),
 		busy.map(line => h("p.note", {}, line)));
@@ -59,9 +61,19 @@ function pointList(unit) {
 	const points = value?.points;
 	if (!points?.length)
 		return h("p.note", {}, points ? "The repository has no backup of this VM." : "Asking the repository…");
-	return h("ul.rows.points", { "aria-label": "Backups" }, [...points].reverse().map(point => h("li", {},
-		h("span", {}, date(point.time), h("span.note", {}, ` · ${bytes(point.data_bytes)}${point.own ? "" : " · of another pair of hosts"}`)),
-		h("span.buttons", {}, button(restore(unit, point)), button(restoreAsNew(unit, point))))));
+	const hidden = new Set(points.filter(point => point.frequent).slice(0, -FREQUENT_SHOWN));
+	return [
+		h("ul.rows.points", { "aria-label": "Backups" }, points.filter(point => !hidden.has(point)).reverse().map(point => pointRow(unit, point))),
+		hidden.size > 0 && h("p.note", {}, prose(`\`vmtwin backup ${unit.unit} --list\` also shows the older frequent backups: ${hidden.size}.`)),
+	];
+}
+
+/** @param {Unit} unit @param {Point} point */
+function pointRow(unit, point) {
+	const notes = [bytes(point.data_bytes), point.frequent && "frequent", !point.own && "of another pair of hosts"].filter(Boolean);
+	return h("li", {},
+		h("span", {}, date(point.time), h("span.note", {}, ` · ${notes.join(" · ")}`), point.doubtful && [" ", badge("orange", "Doubtful")]),
+		h("span.buttons", {}, button(restore(unit, point)), button(restoreAsNew(unit, point))));
 }
 
 /** @param {Outcome} failed */
@@ -82,7 +94,7 @@ function readBackRows(unit) {
 
 /** @param {Unit} unit */
 export function backupCard(unit) {
-	const { good, damaged, failed, overdue, configured_since: configured } = unit.backups ?? {};
+	const { good, damaged, failed, overdue, doubt, every_s: every, configured_since: configured } = unit.backups ?? {};
 	if (!configured && !good && !damaged && !failed)
 		return null;
 	const none = damaged ? `None is left: ${damaged.text ?? "the repository is damaged"}` : "None yet";
@@ -90,6 +102,8 @@ export function backupCard(unit) {
 		h("dl", {},
 			h("dt", {}, "Last good one"), h("dd", {}, good ? `${date(good.time)} (${ago(good)})` : none, overdue && " ", overdue && badge("orange", "Overdue")),
 			good ? [h("dt", {}, "Made"), h("dd", {}, `on ${good.host}, in ${duration(good.seconds)}`)] : [],
+			every ? [h("dt", {}, "Due"), h("dd", {}, `every ${duration(every)}`)] : [],
+			doubt ? [h("dt", {}, "Hashes"), h("dd", {}, badge("orange", "In doubt"), " ", prose(`${capital(doubt.text ?? "")}. Compare both copies.`))] : [],
 			failed ? [h("dt", {}, "Last attempt"), failure(failed)] : [],
 			readBackRows(unit),
 			configured ? [] : [h("dt", {}, "Nightly"), h("dd", {}, "Not configured for this VM")]),

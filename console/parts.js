@@ -107,7 +107,7 @@ export function progressBar(label, word, target) {
 function eventBadge(event) {
 	if (event.ended)
 		return badge("unknown", event.alarm ? "Over" : "Note");
-	const well = !["backup", "drill"].includes(event.cause) && site.state?.units.some(unit => unit.unit === event.unit && unit.health.colour === "green");
+	const well = !["backup", "drill", "doubt"].includes(event.cause) && site.state?.units.some(unit => unit.unit === event.unit && unit.health.colour === "green");
 	return well || event.over ? badge("unknown", "Ending") : badge("orange", "Alarm");
 }
 

@@ -54,8 +54,10 @@ interface Outcome {
 
 interface Backups {
 	configured_since?: number;
+	every_s?: number;
 	overdue?: boolean;
 	good?: Outcome;
+	doubt?: Outcome;
 	damaged?: Outcome;
 	failed?: Outcome;
 	drill?: Outcome;
@@ -71,6 +73,8 @@ interface Point {
 	time: number;
 	data_bytes: number;
 	own: boolean;
+	frequent: boolean;
+	doubtful: boolean;
 }
 
 interface Snapshot {

@@ -115,6 +115,12 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.unit }} on {{ $labels.pair }} ({{ $labels.cluster_name }}) has no recent backup; see vmtwin status"
+      - alert: VmtwinBackupDoubt
+        expr: max by (cluster_name, pair, unit) (vmtwin_backup_doubt) == 1
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "data of {{ $labels.unit }} on {{ $labels.pair }} ({{ $labels.cluster_name }}) has changed without a write; see vmtwin status"
       - alert: VmtwinBackupRepository
         expr: max by (cluster_name, pair) (vmtwin_backup_repository_alarm) == 1
         for: 5m

@@ -84,7 +84,7 @@ COMMAND(revert, "revert", GROUP_SNAPSHOT, "UNIT", "yes",
 #define GROUP_BACKUP "Backups"
 COMMAND(backup, "backup", GROUP_BACKUP, "[UNIT]",
 	"list json init borg=TEXT restic=TEXT existing decline due check repair shared copied yes "
-	"delete=POINT delete-damaged probe",
+	"frequent hash delete=POINT delete-damaged probe",
 	"save VMs with borg or restic, or list the backups", .root = true, .relayed = true)
 COMMAND(view, "view", GROUP_BACKUP, "UNIT COMMAND...", "freeze rate=SIZE backup",
 	"run a command in a folder that shows the unit at one moment", .root = true,

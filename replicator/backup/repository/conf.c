@@ -13,6 +13,7 @@
 #include <unistd.h>
 
 #include "base/conf/key.h"
+#include "base/conf/quantity.h"
 #include "base/conf/trust.h"
 #include "base/conf/unit_names.h"
 #include "base/os/distribution.h"
@@ -27,6 +28,12 @@
 #define SECRET_MIN 8	    /* bytes; shorter values, such as "yes", stay readable */
 #define CLOCKS_APART_S 3600 /* a backup from further in the future had a wrong clock */
 #define KEEP_MAX 9999
+#define EVERY_MIN_S 300
+#define EVERY_MAX_S (12 * 3600)
+/* Frequent backups raise the alarm when so many in a row are missing. They pause for the night's
+ * check and pruning, so that takes at least LATE_MIN_S. */
+#define LATE_BACKUPS 3
+#define LATE_MIN_S 3600
 
 const char *const backup_engine_names[] = {"borg", "restic", "command"};
 
@@ -163,6 +170,54 @@ static int read_hour(void *reader, const char *key, const char *value)
 	return 0;
 }
 
+static int add_rhythm(struct parser *p, const char *key, const char *unit, const char *time)
+{
+	struct backup_conf *c = p->conf;
+	uint64_t ms = 0;
+	if (strcasecmp(time, "nightly") != 0 &&
+	    (!vt_duration_parse(time, 60000, &ms) || ms < EVERY_MIN_S * 1000 ||
+	     ms > EVERY_MAX_S * 1000 || ms % 60000 != 0))
+		return vt_fail(&p->why, -EINVAL,
+			       "%s: a time must be whole minutes from 5min to 12h, or 'nightly'",
+			       key);
+	for (unsigned i = 0; i < c->rhythms; i++)
+		if (strcmp(c->rhythm[i].unit, unit) == 0)
+			return vt_fail(&p->why, -EINVAL,
+				       "%s has two times for %s; write a VM's own as in vm1/5min",
+				       key, unit[0] ? "one VM" : "the site");
+	if (c->rhythms == BACKUP_RHYTHMS_MAX)
+		return vt_fail(&p->why, -EINVAL, "%s has more than %d times", key,
+			       BACKUP_RHYTHMS_MAX);
+	g_strlcpy(c->rhythm[c->rhythms].unit, unit, sizeof c->rhythm[0].unit);
+	c->rhythm[c->rhythms++].every_s = (uint32_t)(ms / 1000);
+	return 0;
+}
+
+/* A list of [UNIT/]TIME. A word that is followed by a slash is a unit, and no part of a time. */
+static int read_every(void *reader, const char *key, const char *value)
+{
+	struct parser *p = reader;
+	g_autoptr(GRegex) form = g_regex_new("^(?:(\"[^\"]+\"|[^ ,/\"]+) */ *)?(nightly|[0-9.]+(?: "
+					     "*[a-z]+(?![^ ,]* */))?)(?:[ ,]+|$)",
+					     G_REGEX_CASELESS | G_REGEX_RAW, 0, NULL);
+	do {
+		g_autoptr(GMatchInfo) match = NULL;
+		int end;
+		if (!g_regex_match(form, value, 0, &match))
+			return vt_fail(&p->why, -EINVAL,
+				       "%s must be a time for all VMs, times for single ones, or "
+				       "both, as in '30min, vm1/5min'",
+				       key);
+		g_autofree char *unit = g_match_info_fetch(match, 1);
+		g_autofree char *time = g_match_info_fetch(match, 2);
+		if (add_rhythm(p, key, unit, time) < 0)
+			return p->why.code;
+		g_match_info_fetch_pos(match, 0, NULL, &end);
+		value += end;
+	} while (*value);
+	return 0;
+}
+
 static const char *path_fault(const char *text)
 {
 	return text[0] == '/' ? NULL : "must be a file's full path";
@@ -196,6 +251,7 @@ static const struct vt_key keys[] = {
     KEY("skip_disks", skip_disks, LIST, VT_KEY_TEXT(disks_fault)),
     KEY("backups", declined, WORDS, VT_KEY_CHOICE("must be yes or no", "yes", "no")),
     KEY("hour", hour, WORDS, .read = read_hour, .preset = "1"),
+    KEY("every", target, WORDS, .read = read_every),
     KEY("freeze", freeze, WORDS, VT_KEY_CHOICE("must be yes or no", "no", "yes")),
     KEY("rate_mib", rate_mib, MIB, VT_KEY_NUMBER(0, 1000000), .choices = {"0"}, .suffixes = "/s"),
     KEY("patience_s", patience_s, SECONDS, VT_KEY_NUMBER(5, 86400), .preset = "600"),
@@ -312,6 +368,21 @@ static int check_file(const char *path, bool secret, struct vt_fail *fail)
 	return 0;
 }
 
+static void name_units_of_rhythms(struct backup_conf *conf)
+{
+	for (struct backup_rhythm *r = conf->rhythm; r < conf->rhythm + conf->rhythms; r++) {
+		char unit[sizeof r->unit];
+		if (!r->unit[0])
+			continue;
+		memcpy(unit, r->unit, sizeof unit);
+		vt_units_named(VT_UNIT_DIR, unit, sizeof unit);
+		if (unit[0])
+			memcpy(r->unit, unit, sizeof unit);
+		else
+			vt_text_line(conf->unknown_unit, sizeof conf->unknown_unit, r->unit);
+	}
+}
+
 int backup_conf_load(struct backup_conf *conf, const char *path, struct vt_fail *fail)
 {
 	char text[VT_CONF_FILE_MAX];
@@ -333,6 +404,8 @@ int backup_conf_load(struct backup_conf *conf, const char *path, struct vt_fail 
 			       path);
 	if (rc == 0 && conf->skip[0])
 		vt_units_named(VT_UNIT_DIR, conf->skip, sizeof conf->skip);
+	if (rc == 0)
+		name_units_of_rhythms(conf);
 	return rc;
 }
 
@@ -394,6 +467,28 @@ bool backup_conf_skips(const struct backup_conf *conf, const char *unit)
 	return false;
 }
 
+uint32_t backup_conf_every_s(const struct backup_conf *conf, const char *unit)
+{
+	uint32_t of_site = 0;
+	if (backup_conf_skips(conf, unit))
+		return 0;
+	for (unsigned i = 0; i < conf->rhythms; i++) {
+		if (strcmp(conf->rhythm[i].unit, unit) == 0)
+			return conf->rhythm[i].every_s;
+		if (!conf->rhythm[i].unit[0])
+			of_site = conf->rhythm[i].every_s;
+	}
+	return of_site;
+}
+
+uint32_t backup_conf_max_age_s(const struct backup_conf *conf, const char *unit)
+{
+	uint32_t every_s = backup_conf_every_s(conf, unit);
+	if (every_s == 0)
+		return conf->alarm_after_s;
+	return MIN(conf->alarm_after_s, MAX(LATE_BACKUPS * every_s, LATE_MIN_S));
+}
+
 bool backup_conf_skips_disk(const struct backup_conf *conf, const char *unit, const char *disk)
 {
 	return vt_word_in(conf->skip_disks, VT_WORD("%s/%s", unit, disk));
@@ -408,6 +503,13 @@ static time_t night_of(const struct backup_conf *conf, time_t when)
 	struct tm local = {};
 	localtime_r(&when, &local);
 	return (when + local.tm_gmtoff - (time_t)conf->hour * 3600) / 86400;
+}
+
+time_t backup_night_began(const struct backup_conf *conf, time_t now)
+{
+	struct tm local = {};
+	localtime_r(&now, &local);
+	return night_of(conf, now) * 86400 + (time_t)conf->hour * 3600 - local.tm_gmtoff;
 }
 
 bool backup_is_future(time_t moment, time_t now)

@@ -13,6 +13,7 @@
 
 #define BACKUP_TEXT 1024
 #define BACKUP_VARIABLES_MAX 16
+#define BACKUP_RHYTHMS_MAX 64
 
 /* A site's own command has no repository that vmtwin could list or read. */
 enum backup_engine { BACKUP_BORG, BACKUP_RESTIC, BACKUP_COMMAND };
@@ -28,8 +29,14 @@ struct backup_conf {
 	char variable[BACKUP_VARIABLES_MAX][BACKUP_TEXT]; /* NAME=VALUE; secrets too */
 	uint32_t keep[BACKUP_PERIODS];			  /* all 0: nothing is pruned */
 	char skip[4096];				  /* as typed; unit names once loaded */
-	uint32_t hour;					  /* local time at which a night begins */
-	uint32_t rate_mib;				  /* MiB per second; 0: no limit */
+	unsigned rhythms;
+	struct backup_rhythm {
+		char unit[256];	  /* as typed; a unit's name once loaded. "": all others */
+		uint32_t every_s; /* 0: nightly */
+	} rhythm[BACKUP_RHYTHMS_MAX];
+	char unknown_unit[256]; /* once loaded: a rhythm's name that no unit or VM has */
+	uint32_t hour;		/* local time at which a night begins */
+	uint32_t rate_mib;	/* MiB per second; 0: no limit */
 	/* how long an engine may make no progress */
 	uint32_t patience_s;
 	/* time without a good backup until the alarm */
@@ -64,6 +71,10 @@ static inline bool backup_is_local(const struct backup_conf *conf)
 }
 /* Returns true if `skip` lists this unit, so that the timer does not back it up. */
 bool backup_conf_skips(const struct backup_conf *conf, const char *unit);
+/* Returns the seconds between the unit's frequent backups, or 0 if it gets none. */
+uint32_t backup_conf_every_s(const struct backup_conf *conf, const char *unit);
+/* Returns for how long the unit may be without a good backup until the alarm. */
+uint32_t backup_conf_max_age_s(const struct backup_conf *conf, const char *unit);
 /* Returns true if a backup that lacks this disk of the unit is to count as whole. */
 bool backup_conf_skips_disk(const struct backup_conf *conf, const char *unit, const char *disk);
 /* Returns true if `moment` is more than an hour after `now`, so a clock was or is wrong. */
@@ -73,6 +84,8 @@ bool backup_is_future(time_t moment, time_t now);
  * A night begins at conf->hour. Returns false if backup_is_future() holds for `moment`.
  */
 bool backup_is_fresh(const struct backup_conf *conf, time_t moment, time_t now);
+/* Returns the time at which the night of `now` has begun. */
+time_t backup_night_began(const struct backup_conf *conf, time_t now);
 /*
  * Overwrites secrets in an engine's output with '*', in place: passwords in URLs, and those values
  * of the configured environment variables that have at least 8 bytes.

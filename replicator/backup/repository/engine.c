@@ -27,7 +27,9 @@
 #include "base/text/text.h"
 #include "protocol/link/link.h"
 
-#define POLL_MS 1000
+#define POLL_MS 50
+#define TICK_MS 1000
+#define PIPE_BYTES (16 << 20) /* the engine goes on while a few segments are written */
 #define STOP_MS 3000
 /*
  * The command by which borg runs ssh. borg drops the messages of an ssh that has ended before they
@@ -89,8 +91,8 @@ static void set_environment(const struct engine_call *c, const char *pair)
 	}
 	for (unsigned i = 0; i < conf->variables; i++)
 		putenv((char *)conf->variable[i]);
-	if (c->variable)
-		putenv((char *)c->variable);
+	for (const char *const *variable = c->variables; variable && *variable; variable++)
+		putenv((char *)*variable);
 }
 
 /*
@@ -98,9 +100,9 @@ static void set_environment(const struct engine_call *c, const char *pair)
  *
  * An engine removes a lock only if the lock has this host's name and its process is gone. After a
  * power cut the other host's lock would stay, and an old process id may be in use again. But a pair
- * writes with one engine at a time (backup/repository/save.h), so every lock of the pair that a
- * writer finds is stale. Hence both hosts lock under one name, and an engine that checks locks sees
- * no other process. Locks of anybody else are respected.
+ * removes locks only with the one engine that writes (backup/repository/save.h), so every lock of
+ * the pair that this one finds is stale. Hence both hosts lock under one name, and an engine that
+ * checks locks sees no other process. Locks of anybody else are respected.
  */
 static unsigned long namespaces_of(const struct engine_call *c)
 {
@@ -183,9 +185,10 @@ static uint64_t work_of(pid_t session, uint32_t patience_s)
 	return (bytes >> 20) + ticks * 50 / patience_s / (uint64_t)sysconf(_SC_CLK_TCK);
 }
 
-static bool ends_within(int pidfd, int ms)
+/* A pidfd is readable when its process has ended. */
+static bool is_readable(int fd, int ms)
 {
-	return poll(&(struct pollfd){.fd = pidfd, .events = POLLIN}, 1, ms) == 1;
+	return poll(&(struct pollfd){.fd = fd, .events = POLLIN}, 1, ms) == 1;
 }
 
 /*
@@ -196,10 +199,10 @@ void engine_stop(pid_t pid, int signal_number)
 {
 	int pidfd = vt_pidfd_open(pid);
 	kill(pid, signal_number);
-	ends_within(pidfd, STOP_MS);
+	is_readable(pidfd, STOP_MS);
 	kill(-pid, SIGKILL);
 	kill(pid, SIGKILL);
-	ends_within(pidfd, STOP_MS);
+	is_readable(pidfd, STOP_MS);
 	waitpid(pid, NULL, WNOHANG);
 	close(pidfd);
 }
@@ -221,38 +224,78 @@ static int check_retries(const struct engine_call *c, const char *name, bool han
 	return rc;
 }
 
-/*
- * Waits for the engine. Returns 0 if it has ended, 1 if the tick asks to leave it running, or a
- * negative errno.
- */
-static int attend(const struct engine_call *c, const char *name, struct vt_fail *fail)
+/* What is known of an engine while it runs. */
+struct attendance {
+	const char *name;
+	int output; /* the pipe from its stdout, if that is consumed */
+	bool is_drained;
+	uint64_t work, end_ns, tick_ns;
+};
+
+/* Once a second, sees that the engine makes progress, and runs the repository's tick. */
+static int tick(const struct engine_call *c, struct vt_fail *fail)
 {
 	const struct backup_conf *conf = &c->repository->conf;
-	const struct backup_tick *tick = c->tick ? c->tick : c->repository->tick;
+	const struct backup_tick *own = c->repository->tick;
+	struct attendance *a = c->attendance;
+	if (vt_boottime_ns() < a->tick_ns)
+		return 0;
 	bool has_server = conf->engine == BACKUP_BORG && !backup_is_local(conf);
 	uint32_t patience_s = conf->patience_s + (has_server ? c->silent_s : 0);
+	uint64_t work = work_of(c->pid, conf->patience_s);
+	if (work != a->work)
+		a->end_ns = vt_boottime_in_ms(patience_s * 1000L);
+	a->work = work;
+	bool hangs = vt_boottime_ns() > a->end_ns;
+	int rc = check_retries(c, a->name, hangs, fail);
+	if (rc == 0 && hangs)
+		rc = vt_fail(fail, -ETIMEDOUT,
+			     "%s has made no progress for %u s, and was stopped; check that %s "
+			     "reaches %s",
+			     a->name, patience_s, backup_host_name(),
+			     conf->engine == BACKUP_COMMAND ? "its target" : conf->shown);
+	else if (rc == 0 && own)
+		rc = own->on_tick(own->ctx, fail);
+	a->tick_ns = vt_boottime_in_ms(TICK_MS);
+	return rc;
+}
+
+/*
+ * Waits for the engine. Returns 0 if it has ended, 1 if `poll` asks to leave it running, or a
+ * negative errno.
+ */
+static int attend(const struct engine_call *c, struct vt_fail *fail)
+{
 	int pidfd = vt_pidfd_open(c->pid), rc = 0;
-	uint64_t work = UINT64_MAX, end_ns = 0;
 	if (pidfd < 0)
-		return vt_fail(fail, -errno, "cannot wait for %s: %s", name, strerror(errno));
-	while (rc == 0 && !ends_within(pidfd, POLL_MS)) {
-		uint64_t now = work_of(c->pid, conf->patience_s);
-		if (now != work)
-			end_ns = vt_boottime_in_ms(patience_s * 1000L);
-		work = now;
-		bool hangs = vt_boottime_ns() > end_ns;
-		rc = check_retries(c, name, hangs, fail);
-		if (rc == 0 && hangs)
-			rc = vt_fail(fail, -ETIMEDOUT,
-				     "%s has made no progress for %u s, and was stopped; check "
-				     "that %s reaches %s",
-				     name, patience_s, backup_host_name(),
-				     conf->engine == BACKUP_COMMAND ? "its target" : conf->shown);
-		else if (rc == 0 && tick)
-			rc = tick->on_tick(tick->ctx, fail);
+		return vt_fail(fail, -errno, "cannot wait for %s: %s", c->attendance->name,
+			       strerror(errno));
+	while (rc == 0 && !is_readable(pidfd, POLL_MS)) {
+		rc = tick(c, fail);
+		if (rc == 0 && c->poll)
+			rc = c->poll->on_tick(c->poll->ctx, fail);
 	}
 	close(pidfd);
 	return rc;
+}
+
+ssize_t engine_read(void *call, void *bytes, size_t cap, struct vt_fail *fail)
+{
+	const struct engine_call *c = call;
+	struct attendance *a = c->attendance;
+	for (bool has_bytes = false; !has_bytes;) {
+		has_bytes = is_readable(a->output, TICK_MS);
+		if (has_bytes) /* it may have waited for this process */
+			a->work = UINT64_MAX;
+		int rc = tick(c, fail);
+		if (rc < 0)
+			return rc;
+	}
+	ssize_t got = read(a->output, bytes, cap);
+	if (got < 0)
+		return vt_fail(fail, -errno, "cannot read from %s: %s", a->name, strerror(errno));
+	a->is_drained = got == 0;
+	return got;
 }
 
 const char *const *engine_with_ids(const char *words[ENGINE_WORDS_MAX],
@@ -318,6 +361,68 @@ static int check_last_commit(const struct backup_conf *conf, struct vt_fail *fai
 		       conf->shown, VT_SHELL("borg", "check", "--repository-only", conf->target));
 }
 
+/* If the engine has failed, that says more than what has become of its output. */
+static int see_through(struct engine_call *c, struct vt_fail *fail)
+{
+	struct vt_fail unconsumed = {};
+	int rc;
+	if (c->consume && c->consume(c, &unconsumed) < 0 && !c->attendance->is_drained)
+		rc = vt_fail(fail, unconsumed.code, "%s", unconsumed.text);
+	else
+		rc = attend(c, fail);
+	if (rc < 0)
+		engine_stop(c->pid, c->repository->conf.engine == BACKUP_RESTIC ? SIGINT : SIGTERM);
+	if (rc == 0)
+		rc = judge(c, c->attendance->name, fail);
+	if (rc == 0 && unconsumed.code)
+		return vt_fail(fail, unconsumed.code, "%s", unconsumed.text);
+	return rc;
+}
+
+static int start_into_pipe(struct engine_call *c, const char *const *argv)
+{
+	int ends[2];
+	if (pipe2(ends, O_CLOEXEC) < 0)
+		return -errno;
+	fcntl(ends[0], F_SETPIPE_SZ, PIPE_BYTES);
+	c->attendance->output = ends[0];
+	int rc = start(c, argv, ends[1]);
+	close(ends[1]);
+	return rc;
+}
+
+static int run(struct engine_call *c, const char *const *argv, const char *name,
+	       struct vt_fail *fail)
+{
+	struct attendance a = {.name = name,
+			       .output = -1,
+			       .work = UINT64_MAX,
+			       .tick_ns = vt_boottime_in_ms(TICK_MS)};
+	c->attendance = &a;
+	c->errors = memfd_create("errors", MFD_CLOEXEC);
+	if (c->stdout_text)
+		a.output = memfd_create("output", MFD_CLOEXEC);
+	int rc;
+	if (c->consume)
+		rc = start_into_pipe(c, argv);
+	else
+		rc = start(c, argv,
+			   c->repository->conf.engine == BACKUP_COMMAND ? STDOUT_FILENO : a.output);
+	if (rc < 0)
+		rc = vt_fail(fail, rc, "cannot start %s: %s", name, strerror(-rc));
+	else
+		rc = see_through(c, fail);
+	if (c->stderr_text)
+		*c->stderr_text = engine_text(c->errors);
+	if (c->stdout_text)
+		*c->stdout_text = engine_text(a.output);
+	if (a.output >= 0)
+		close(a.output);
+	close(c->errors);
+	c->attendance = NULL;
+	return rc;
+}
+
 int engine_run(struct engine_call *c, struct vt_fail *fail)
 {
 	const struct backup_conf *conf = &c->repository->conf;
@@ -338,25 +443,5 @@ int engine_run(struct engine_call *c, struct vt_fail *fail)
 	argv[count] = c->role == ENGINE_WRITES && conf->engine == BACKUP_BORG ? wait : NULL;
 	const char *name =
 	    whole ? c->words[0] : VT_WORD("%s %s", backup_engine_names[conf->engine], c->words[0]);
-	int output = -1;
-	if (c->stdout_text)
-		output = memfd_create("output", MFD_CLOEXEC);
-	c->errors = memfd_create("errors", MFD_CLOEXEC);
-	rc = start(c, argv, conf->engine == BACKUP_COMMAND ? STDOUT_FILENO : output);
-	if (rc < 0)
-		rc = vt_fail(fail, rc, "cannot start %s: %s", name, strerror(-rc));
-	else
-		rc = attend(c, name, fail);
-	if (rc == 0)
-		rc = judge(c, name, fail);
-	else if (rc < 0 && c->pid > 0)
-		engine_stop(c->pid, conf->engine == BACKUP_RESTIC ? SIGINT : SIGTERM);
-	if (c->stderr_text)
-		*c->stderr_text = engine_text(c->errors);
-	if (c->stdout_text) {
-		*c->stdout_text = engine_text(output);
-		close(output);
-	}
-	close(c->errors);
-	return rc;
+	return run(c, argv, name, fail);
 }

@@ -20,6 +20,9 @@
 #define FORMAT_NOTE "format="
 #define UUID_NOTE "uuid="
 #define PARTIAL_NOTE "partial"
+#define FREQUENT_NOTE "frequent"
+#define DOUBTS_NOTE "doubts="
+#define CONFIRMS_NOTE "confirms="
 #define HEX "0123456789abcdef"
 #define RESTIC_ID_BYTES 64
 /* Matches the time in a name. No unit has capital letters, so it matches no part of a unit. */
@@ -43,6 +46,10 @@ int backup_points_decode(struct backup_points *points, enum backup_engine engine
 long backup_archives_count(enum backup_engine engine, const char *json);
 /* Gives each point without a UUID what `earlier` knows about the same point. */
 void backup_points_inherit(struct backup_points *points, const struct backup_points *earlier);
+/* Sets `doubtful` in each point that another one of its VM doubts. */
+void backup_mark_doubtful(struct backup_points *points);
+/* Returns true if `by` doubts the point. */
+bool backup_doubts(const struct backup_point *by, const struct backup_point *point);
 /* Returns true if `unit` is the name of this VM's unit, or was its name in one of the points. */
 bool backup_had_name(const struct backup_points *points, const struct backup_vm *vm,
 		     const char *unit);
@@ -51,7 +58,8 @@ bool backup_had_name(const struct backup_points *points, const struct backup_vm 
 
 /*
  * Sets `expired` in those good points of this pair and this VM that conf->keep does not retain, and
- * clears it in all others. The VM's newest point never expires.
+ * clears it in all others. Frequent points are thinned instead. The VM's newest point never
+ * expires.
  */
 void backup_mark_expired(struct backup_points *points, const struct backup_conf *conf,
 			 const struct backup_vm *vm, time_t now);
@@ -62,7 +70,8 @@ void backup_mark_expired(struct backup_points *points, const struct backup_conf 
  * Writes to `fail` why the step `what` has failed on `host`, and what helps, judging by the
  * engine's messages `output`. Always returns a negative errno: -ENOSPC if the repository is full,
  * -EUCLEAN if it is damaged, -EKEYREJECTED for old tags (see old_tags), -EPERM if a mount was
- * denied, -ENOENT if a point lacks the file that was asked for, and -EIO for anything else.
+ * denied, -ENOENT if a point lacks the file that was asked for, -ENOLCK if it is locked, and -EIO
+ * for anything else.
  */
 int output_explain_failure(const struct backup_conf *conf, const char *host, const char *what,
 			   const char *output, struct vt_fail *fail);
@@ -145,25 +154,33 @@ struct engine_call {
 	const char *const *words; /* the engine's arguments; or a whole command, by its full path */
 	const char *directory;	  /* the working directory; NULL for / */
 	const struct backup_point *point; /* passed to a site's command; may be NULL */
-	/* If NULL, the repository's tick is used. A result of 1 leaves the engine running. */
-	const struct backup_tick *tick;
-	const char *variable; /* one more NAME=VALUE; may be NULL */
-	uint32_t silent_s;    /* extra time, beyond patience_s, that a server may work silently */
+	/* Runs many times a second; may be NULL. A result of 1 leaves the engine running. */
+	const struct backup_tick *poll;
+	/* If not NULL, it reads the engine's stdout to its end with engine_read(). */
+	int (*consume)(struct engine_call *call, struct vt_fail *fail);
+	const char *const *variables; /* more NAME=VALUE, up to a NULL; may be NULL */
+	uint32_t silent_s; /* extra time, beyond patience_s, that a server may work silently */
 	/* A socket pair, or NULL. The engine reads the first, and keeps the second open. */
 	const int *input;
 	/* If not NULL, these receive the engine's stdout and stderr. The caller frees the texts. */
 	char **stdout_text, **stderr_text;
-	pid_t pid;  /* result */
-	int errors; /* the engine's stderr while it runs, for engine_text() */
+	pid_t pid;		       /* result */
+	int errors;		       /* the engine's stderr while it runs, for engine_text() */
+	struct attendance *attendance; /* private */
 };
 
 /*
  * Runs the engine as `call` describes, and waits for its end. Returns 0 if it exits with 0, or 1 if
- * the tick has asked to leave it running as call->pid. Otherwise returns a negative errno with a
+ * `poll` has asked to leave it running as call->pid. Otherwise returns a negative errno with a
  * message in `fail`: that of output_explain_failure() if the engine has failed, -ETIMEDOUT if it
  * hung, or another code.
  */
 int engine_run(struct engine_call *call, struct vt_fail *fail);
+/*
+ * Reads from the stdout of `call`, a struct engine_call, for its `consume`. Returns the number of
+ * bytes, 0 at the end, or a negative errno with a message in `fail`.
+ */
+ssize_t engine_read(void *call, void *bytes, size_t cap, struct vt_fail *fail);
 /*
  * Appends the ids to the NULL-terminated list `words`, whose rest must be zeroed. Returns `words`.
  */
@@ -186,6 +203,15 @@ void engine_stop(pid_t pid, int signal_number);
  */
 void engine_site(char site[BACKUP_SITE_TEXT]);
 
+/* ---- save.c, save_borg.c, save_restic.c ---- */
+
+struct backup_save;
+/* Returns the point's notes, with `between` between them, for g_free(). */
+char *save_notes(const struct backup_point *point, char between);
+/* These do the work of backup_save(), which has named the point. */
+int save_with_borg(struct backup_save *s, const char *directory, struct vt_fail *fail);
+int save_with_restic(struct backup_save *s, const char *directory, struct vt_fail *fail);
+
 /* ---- key.c ---- */
 
 /*
@@ -198,16 +224,11 @@ int key_keep_copy(const struct backup_repository *r, struct vt_fail *fail);
 
 /*
  * Runs an engine that takes the repository's lock, after discarding a cache that a power cut may
- * have damaged. Returns what engine_run() returns, or a negative errno with a message in `fail` if
- * the cache cannot be written.
+ * have damaged. Locks of this pair that are in its way are removed. Returns what engine_run()
+ * returns, or a negative errno with a message in `fail` if the cache cannot be written.
  */
 int engine_write(struct engine_call *call, struct vt_fail *fail);
 #define ENGINE_WRITE(r, fail, ...) \
 	engine_write(&(struct engine_call){.repository = (r), .words = __VA_ARGS__}, fail)
-/*
- * Removes the stale locks that this pair has left in a restic repository. It does nothing for borg,
- * which removes them itself. Returns 0, or a negative errno with a message in `fail`.
- */
-int engine_unlock(const struct backup_repository *r, struct vt_fail *fail);
 
 #endif

@@ -12,12 +12,23 @@
  * last night's.
  */
 #define RECENT_S (2 * 86400)
+/* All frequent backups stay for so long. Then one of each hour stays, while it is recent. */
+#define UNTHINNED_S (6 * 3600)
+#define HOUR_S 3600
 #define PERIOD_TEXT 32
 
+struct pruning {
+	struct backup_points *points;
+	const struct backup_conf *conf;
+	const struct backup_vm *vm;
+	time_t now;
+};
+
 /* A point whose VM is not known may be the last backup of a deleted VM. */
-static bool is_subject(const struct backup_point *p, const struct backup_vm *vm, time_t now)
+static bool is_subject(const struct pruning *g, const struct backup_point *p)
 {
-	if (!p->own || !p->good || backup_is_future(p->moment, now))
+	const struct backup_vm *vm = g->vm;
+	if (!p->own || !p->good || backup_is_future(p->moment, g->now))
 		return false;
 	if (p->holds_no_vm)
 		return strcmp(p->unit, vm->unit) == 0;
@@ -43,34 +54,94 @@ static void name_period(enum backup_period period, time_t moment, char out[PERIO
  * too few periods. It counts as the engine's own pruning does: borg leaves out a period whose point
  * is kept already.
  */
-static void keep_periods(struct backup_points *points, const struct backup_conf *conf,
-			 enum backup_period period, const struct backup_vm *vm, time_t now)
+static void keep_periods(const struct pruning *g, GPtrArray *series, enum backup_period period,
+			 GHashTable *kept)
 {
 	char later[PERIOD_TEXT] = "", name[PERIOD_TEXT];
-	struct backup_point *oldest = NULL;
-	uint32_t left = conf->keep[period];
-	for (size_t i = points->count; i > 0 && left > 0; i--) {
-		struct backup_point *p = &points->point[i - 1];
-		if (!is_subject(p, vm, now))
-			continue;
-		oldest = p;
+	uint32_t left = g->conf->keep[period];
+	for (unsigned i = series->len; i > 0 && left > 0; i--) {
+		struct backup_point *p = series->pdata[i - 1];
 		name_period(period, p->moment, name);
 		if (strcmp(name, later) == 0)
 			continue;
 		memcpy(later, name, sizeof later);
-		if (p->expired || conf->engine == BACKUP_RESTIC)
+		if (g_hash_table_add(kept, p) || g->conf->engine == BACKUP_RESTIC)
 			left--;
-		p->expired = false;
 	}
-	if (oldest && left > 0)
-		oldest->expired = false;
+	if (series->len > 0 && left > 0)
+		g_hash_table_add(kept, series->pdata[0]);
 }
 
+/* Frequent points fill no period, so they displace none that was made at night or by hand. */
+static void keep_series(const struct pruning *g, bool with_doubtful)
+{
+	g_autoptr(GPtrArray) series = g_ptr_array_new();
+	g_autoptr(GHashTable) kept = g_hash_table_new(NULL, NULL);
+	for (size_t i = 0; i < g->points->count; i++) {
+		struct backup_point *p = &g->points->point[i];
+		if (!is_subject(g, p) || p->frequent || (p->doubtful && !with_doubtful))
+			continue;
+		g_ptr_array_add(series, p);
+		if (p->moment > g->now - RECENT_S)
+			g_hash_table_add(kept, p);
+	}
+	for (enum backup_period period = 0; period < BACKUP_PERIODS; period++)
+		keep_periods(g, series, period, kept);
+	for (unsigned i = 0; i < series->len; i++) {
+		struct backup_point *p = series->pdata[i];
+		p->expired &= !g_hash_table_contains(kept, p);
+	}
+}
+
+static void keep_frequent(const struct pruning *g)
+{
+	bool is_newest = true;
+	time_t later_hour = -1;
+	for (size_t i = g->points->count; i > 0; i--) {
+		struct backup_point *p = &g->points->point[i - 1];
+		if (!is_subject(g, p))
+			continue;
+		time_t age = g->now - p->moment, hour = p->moment / HOUR_S;
+		if (p->frequent &&
+		    (is_newest || age < UNTHINNED_S || (age < RECENT_S && hour != later_hour)))
+			p->expired = false;
+		later_hour = hour;
+		is_newest = false;
+	}
+}
+
+static bool is_still_doubted(const struct backup_points *points, const struct backup_point *p)
+{
+	for (size_t i = 0; i < points->count; i++)
+		if (!points->point[i].expired && backup_doubts(&points->point[i], p))
+			return true;
+	return false;
+}
+
+/* Only a later point records that one is doubtful, so one of those stays as long as it does. */
+static void keep_doubters(struct backup_points *points)
+{
+	for (size_t i = 0; i < points->count; i++) {
+		const struct backup_point *p = &points->point[i];
+		if (!p->doubtful || p->expired || is_still_doubted(points, p))
+			continue;
+		size_t by = i;
+		while (by < points->count && !backup_doubts(&points->point[by], p))
+			by++;
+		if (by < points->count)
+			points->point[by].expired = false;
+	}
+}
+
+/* A doubtful point may be the right one, or useless. So `keep` is met with them and without. */
 void backup_mark_expired(struct backup_points *points, const struct backup_conf *conf,
 			 const struct backup_vm *vm, time_t now)
 {
+	const struct pruning g = {points, conf, vm, now};
 	for (struct backup_point *p = points->point; p < points->point + points->count; p++)
-		p->expired = is_subject(p, vm, now) && p->moment <= now - RECENT_S;
-	for (enum backup_period period = 0; period < BACKUP_PERIODS; period++)
-		keep_periods(points, conf, period, vm, now);
+		p->expired = is_subject(&g, p);
+	keep_series(&g, true);
+	keep_series(&g, false);
+	keep_frequent(&g);
+	keep_doubters(points);
 }

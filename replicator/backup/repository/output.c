@@ -343,7 +343,7 @@ static int advise(const struct backup_conf *conf, const char *host, enum problem
 	case LOCKED:
 		break;
 	}
-	return vt_fail(f, -EIO,
+	return vt_fail(f, -ENOLCK,
 		       "somebody else has the repository's lock; try again later, or see \"Locks\" "
 		       "in " BACKUP_GUIDE);
 }

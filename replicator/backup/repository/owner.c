@@ -105,4 +105,5 @@ void backup_identify(struct backup_repository *r, const struct backup_vm *vm)
 		if (p->good && !p->uuid[0] && !p->holds_no_vm && !p->unopened &&
 		    backup_had_name(&r->points, vm, p->unit))
 			identify(r, p);
+	backup_mark_doubtful(&r->points);
 }

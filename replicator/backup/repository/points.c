@@ -54,6 +54,14 @@ static bool take_name(struct backup_point *p, const char *name)
 	return true;
 }
 
+static void take_doubts(struct backup_point *p, const char *value)
+{
+	char *rest;
+	time_t since = strtoll(value, &rest, 10);
+	if (rest[0] == '-')
+		p->doubts = (struct backup_doubt){since, strtoll(rest + 1, NULL, 10)};
+}
+
 static void take_notes(struct backup_point *p, const char *notes)
 {
 	for (const char *value; *notes; notes += strspn(notes, " ")) {
@@ -61,6 +69,12 @@ static void take_notes(struct backup_point *p, const char *notes)
 			p->data_bytes = strtoull(value, NULL, 10) & INT64_MAX;
 		else if (behind(notes, PARTIAL_NOTE))
 			p->partial = true;
+		else if (behind(notes, FREQUENT_NOTE))
+			p->frequent = true;
+		else if ((value = behind(notes, DOUBTS_NOTE)))
+			take_doubts(p, value);
+		else if ((value = behind(notes, CONFIRMS_NOTE)))
+			g_strlcpy(p->confirms, value, sizeof p->confirms);
 		else if ((value = behind(notes, FORMAT_NOTE)))
 			p->format = strtoul(value, NULL, 10);
 		else if ((value = behind(notes, UUID_NOTE)) &&
@@ -89,6 +103,7 @@ static bool take_snapshot(struct backup_point *p, const struct json_object *snap
 		take_notes(p, tag);
 		take_name(p, tag);
 	}
+	p->good &= !p->confirms[0];
 	return p->name[0] && strspn(p->id, HEX) == RESTIC_ID_BYTES && !p->id[RESTIC_ID_BYTES];
 }
 
@@ -98,6 +113,28 @@ static int by_moment(const void *left, const void *right)
 	if (a->moment == b->moment)
 		return strcmp(a->name, b->name);
 	return a->moment < b->moment ? -1 : 1;
+}
+
+/* Points of one name are neighbours. If one of them has got its tag, no receipt counts any more. */
+static void apply_receipts(struct backup_point *first, const struct backup_point *end)
+{
+	for (const struct backup_point *p = first; p < end; p++)
+		if (p->good)
+			return;
+	for (struct backup_point *receipt = first; receipt < end; receipt++)
+		for (struct backup_point *p = first; p < end && receipt->confirms[0]; p++)
+			if (!p->confirms[0] && strcmp(receipt->confirms, p->id) == 0)
+				p->good = p->by_receipt = receipt->by_receipt = true;
+}
+
+static void apply_all_receipts(struct backup_points *points)
+{
+	for (size_t first = 0, end = 0; first < points->count; first = end) {
+		while (end < points->count &&
+		       strcmp(points->point[end].name, points->point[first].name) == 0)
+			end++;
+		apply_receipts(points->point + first, points->point + end);
+	}
 }
 
 static const struct json_object *list_in(const struct json_object *all, enum backup_engine engine)
@@ -149,6 +186,7 @@ int backup_points_decode(struct backup_points *points, enum backup_engine engine
 	if (!points->point)
 		return is_list ? -ENOMEM : -EBADMSG;
 	qsort(points->point, points->count, sizeof *points->point, by_moment);
+	apply_all_receipts(points);
 	return 0;
 }
 
@@ -163,9 +201,26 @@ void backup_points_inherit(struct backup_points *points, const struct backup_poi
 			memcpy(p->uuid, known->uuid, sizeof p->uuid);
 			p->holds_no_vm = known->holds_no_vm;
 			p->partial |= known->partial;
+			p->frequent |= known->frequent;
+			p->doubts = known->doubts;
 			p->format = MAX(p->format, known->format);
 			p->data_bytes = MAX(p->data_bytes, known->data_bytes);
 		}
+	}
+}
+
+bool backup_doubts(const struct backup_point *by, const struct backup_point *p)
+{
+	return by->good && backup_is_doubted(p, by->doubts) && strcmp(by->site, p->site) == 0 &&
+	       strcmp(by->uuid, p->uuid) == 0;
+}
+
+void backup_mark_doubtful(struct backup_points *points)
+{
+	for (size_t i = 0; i < points->count; i++) {
+		const struct backup_point *by = &points->point[i];
+		for (size_t k = 0; k < points->count && by->doubts.until; k++)
+			points->point[k].doubtful |= backup_doubts(by, &points->point[k]);
 	}
 }
 

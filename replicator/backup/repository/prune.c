@@ -29,7 +29,7 @@ int backup_delete(const struct backup_repository *r, const struct backup_point *
 
 static bool is_incomplete(const struct backup_point *p, const struct backup_vm *vm)
 {
-	return p->own && !p->good && (!vm || backup_is_of(p, vm));
+	return p->own && !p->good && !p->by_receipt && (!vm || backup_is_of(p, vm));
 }
 
 static bool is_expired(const struct backup_point *p, const struct backup_vm *)
@@ -37,16 +37,16 @@ static bool is_expired(const struct backup_point *p, const struct backup_vm *)
 	return p->expired;
 }
 
-/* Points that do not fit into one call are left for the next pruning. */
-static int delete_each(const struct backup_repository *r, const struct backup_vm *vm,
+/* Deletes from *next on, as many points as fit into one call. */
+static int delete_some(const struct backup_repository *r, const struct backup_vm *vm,
 		       bool (*is_meant)(const struct backup_point *, const struct backup_vm *),
-		       struct vt_fail *fail)
+		       size_t *next, struct vt_fail *fail)
 {
 	const char *words[ENGINE_WORDS_MAX + 1] = {"delete", "--force", "::"};
 	bool borg = r->conf.engine == BACKUP_BORG;
 	size_t first = borg ? 3 : 1, count = first;
-	for (size_t i = 0; i < r->points.count && count < ENGINE_WORDS_MAX; i++) {
-		const struct backup_point *p = &r->points.point[i];
+	while (*next < r->points.count && count < ENGINE_WORDS_MAX) {
+		const struct backup_point *p = &r->points.point[(*next)++];
 		if (!is_meant(p, vm))
 			continue;
 		if (p->good && backup_roll_strike(r, p->name, fail) < 0)
@@ -58,6 +58,16 @@ static int delete_each(const struct backup_repository *r, const struct backup_vm
 	if (count == first)
 		return 0;
 	return ENGINE_WRITE(r, fail, words);
+}
+
+static int delete_each(const struct backup_repository *r, const struct backup_vm *vm,
+		       bool (*is_meant)(const struct backup_point *, const struct backup_vm *),
+		       struct vt_fail *fail)
+{
+	int rc = 0;
+	for (size_t next = 0; rc == 0 && next < r->points.count;)
+		rc = delete_some(r, vm, is_meant, &next, fail);
+	return rc;
 }
 
 int backup_delete_incomplete(const struct backup_repository *r, const struct backup_vm *vm,
@@ -119,9 +129,7 @@ int backup_compact(struct backup_repository *r, struct vt_fail *fail)
 int backup_make_room(struct backup_repository *r, char *const *units, int count,
 		     struct vt_fail *fail)
 {
-	int rc = engine_unlock(r, fail);
-	if (rc == 0)
-		rc = backup_list_names(r, fail);
+	int rc = backup_list_names(r, fail);
 	for (int i = 0; i < count && rc == 0; i++) {
 		const struct backup_vm vm = backup_vm_of(units[i]);
 		rc = prune_listed(r, &vm, fail);

@@ -53,7 +53,7 @@ static void mark_unreadable(struct backup_repository *r)
 		return;
 	for (size_t i = 0; i < r->points.count; i++) {
 		struct backup_point *point = &r->points.point[i];
-		point->damaged = point->good && backup_read_point(r, point, NULL) == -EUCLEAN;
+		point->damaged = point->good && backup_is_spoilt(backup_read_point(r, point, NULL));
 	}
 }
 
@@ -226,9 +226,7 @@ static int assess(struct reading *g)
 int backup_assess(struct backup_repository *r, struct vt_outcome *state, struct vt_fail *fail)
 {
 	struct reading g = {.r = r, .fail = fail, .found = VT_DAMAGE_LACKING};
-	int rc = engine_unlock(r, fail);
-	if (rc == 0)
-		rc = backup_list(r, fail);
+	int rc = backup_list(r, fail);
 	if (rc == 0)
 		rc = assess(&g);
 	if (rc == 0)
@@ -258,8 +256,6 @@ int backup_read_back(struct backup_repository *r, struct vt_outcome *state, bool
 	int rc = forget_findings(r, fail);
 	if (rc == 0 && borg)
 		rc = key_keep_copy(r, fail);
-	else if (rc == 0)
-		rc = engine_unlock(r, fail);
 	if (rc == 0 && borg)
 		rc = read_borg(&g, all, state->shares);
 	else if (rc == 0)
@@ -284,14 +280,4 @@ int backup_read_back(struct backup_repository *r, struct vt_outcome *state, bool
 	state->shares = g.round_ends ? 0 : state->shares + 1;
 	state->round_time = g.round_ends ? state->time : state->round_time;
 	return 0;
-}
-
-int backup_read_point(const struct backup_repository *r, const struct backup_point *point,
-		      struct vt_fail *fail)
-{
-	struct engine_call call = {.repository = r};
-	call.words = r->conf.engine == BACKUP_BORG
-			 ? ARGV("extract", "--bypass-lock", "--dry-run", VT_WORD("::%s", point->id))
-			 : ARGV("dump", RESTIC_READS, point->id, "/");
-	return engine_run(&call, fail);
 }

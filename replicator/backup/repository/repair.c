@@ -156,7 +156,7 @@ static int repair_borg(const struct backup_repository *r, const struct backup_re
 	}
 	char *output = NULL;
 	rc = ENGINE_WRITE(r, fail, ARGV("check", "--repository-only", "--repair"),
-			  .variable = "BORG_CHECK_I_KNOW_WHAT_I_AM_DOING=YES",
+			  .variables = ARGV("BORG_CHECK_I_KNOW_WHAT_I_AM_DOING=YES"),
 			  .stderr_text = &output, .silent_s = SERVER_WORKS_S);
 	if (rc < 0 && output && strstr(output, "append-only"))
 		vt_fail(fail, rc,

@@ -1,17 +1,11 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include <errno.h>
 #include <limits.h>
-#include <signal.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/mount.h>
-#include <sys/stat.h>
-#include <sys/vfs.h>
 #include <unistd.h>
 
 #include "backup/repository/internal.h"
-#include "backup/repository/save.h"
-#include "base/os/mount.h"
 #include "base/os/spawn.h"
 #include "base/paths.h"
 #include "base/text/shell.h"
@@ -26,13 +20,19 @@ static int list(struct backup_repository *r, bool notes, struct vt_fail *fail)
 			       "the backups are made by %s, and vmtwin cannot read them; it reads "
 			       "borg's and restic's",
 			       conf->shown);
+	bool is_cached = r->is_hurried && conf->engine == BACKUP_RESTIC;
 	const char *format = notes ? "--format={comment}" : NULL;
 	struct engine_call call = {.repository = r, .stdout_text = &json, .stderr_text = &errors};
-	call.words = conf->engine == BACKUP_BORG
-			 ? ARGV("list", "--bypass-lock", "--json", "--glob-archives",
-				("*vmtwin-*-" ANY_TIME), format)
-			 : ARGV("snapshots", RESTIC_READS, "--json");
-	int rc = engine_run(&call, fail);
+	call.words =
+	    conf->engine == BACKUP_BORG
+		? ARGV("list", "--bypass-lock", "--json", "--glob-archives",
+		       ("*vmtwin-*-" ANY_TIME), format)
+		: ARGV("snapshots", "--no-lock", "--json", is_cached ? NULL : "--no-cache");
+	int rc;
+	if (is_cached)
+		rc = engine_write(&call, fail);
+	else
+		rc = engine_run(&call, fail);
 	engine_site(site);
 	r->points = (struct backup_points){.count = 0};
 	if (rc == 0 && (!json || backup_points_decode(&r->points, conf->engine, json, site) < 0))
@@ -41,6 +41,7 @@ static int list(struct backup_repository *r, bool notes, struct vt_fail *fail)
 	if (conf->engine == BACKUP_RESTIC)
 		r->unopened = errors && output_reports_skipped_snapshot(errors);
 	backup_points_inherit(&r->points, &earlier);
+	backup_mark_doubtful(&r->points);
 	free(earlier.point);
 	free(errors);
 	free(json);
@@ -106,6 +107,11 @@ int backup_find(struct backup_repository *r, const char *unit, const char *reque
 		*point = *found;
 	if (found && !requested)
 		print_doubts(r, &vm, found);
+	if (found && found->doubtful)
+		fprintf(stderr,
+			"%s: %s is doubtful: its disks may lack some writes. See \"Doubtful "
+			"backups\" in " BACKUP_GUIDE "\n",
+			unit, found->name);
 	free(r->points.point);
 	r->points = (struct backup_points){.count = 0};
 	return rc;
@@ -143,10 +149,15 @@ int backup_probe(struct backup_repository *r, struct vt_fail *fail)
 {
 	char program[VT_PATH_MAX];
 	uint64_t end_ns = vt_boottime_in_ms(BACKUP_PROBE_S * 1000L);
+	if (r->conf.unknown_unit[0])
+		return vt_fail(fail, -ENOENT,
+			       "'every' in " VT_BACKUP_CONF
+			       " names %s, which is no unit or VM; `vmtwin status` lists them",
+			       r->conf.unknown_unit);
 	if (r->conf.engine == BACKUP_COMMAND)
 		return backup_conf_check_host(&r->conf, program, fail);
 	struct engine_call call = {.repository = r,
-				   .tick = &(struct backup_tick){until_probe_ends, &end_ns}};
+				   .poll = &(struct backup_tick){until_probe_ends, &end_ns}};
 	call.words = r->conf.engine == BACKUP_BORG ? ARGV("list", "--bypass-lock", "--short")
 						   : ARGV("cat", RESTIC_READS, "config");
 	int rc = engine_run(&call, fail);
@@ -157,112 +168,4 @@ int backup_probe(struct backup_repository *r, struct vt_fail *fail)
 	if (rc < 0)
 		return rc;
 	return probe_mount(r, fail);
-}
-
-static int until_mounted(void *at, struct vt_fail *)
-{
-	return vt_mount_at(at, NULL, 0, NULL) == 1;
-}
-
-int backup_mount(struct backup_mount *m, const struct backup_repository *r,
-		 const struct backup_point *point, const char *at, bool for_all,
-		 struct vt_fail *fail)
-{
-	bool borg = r->conf.engine == BACKUP_BORG;
-	*m = (struct backup_mount){.repository = r, .point = *point};
-	snprintf(m->at, sizeof m->at, "%s", at);
-	snprintf(m->directory, sizeof m->directory, "%s%s%.8s", at, borg ? "" : "/ids/",
-		 borg ? "" : point->id);
-	umount2(at, MNT_DETACH | UMOUNT_NOFOLLOW); /* a killed command may have left a mount */
-	if (mkdir(at, 0700) < 0 && errno != EEXIST)
-		return vt_fail(fail, -errno, "cannot make %s: %s", at, strerror(errno));
-	const char *borg_for_all = for_all ? "-oallow_other,ignore_permissions" : NULL;
-	const char *restic_for_all = for_all ? "--allow-other" : NULL;
-	struct engine_call call = {.repository = r,
-				   .role = ENGINE_SERVES,
-				   .tick = &(struct backup_tick){until_mounted, m->at}};
-	call.words =
-	    borg ? ARGV("mount", "--bypass-lock", "--foreground", VT_WORD("::%s", point->id), at,
-			borg_for_all)
-		 : ARGV("mount", RESTIC_READS, at, restic_for_all, "--no-default-permissions");
-	int rc = engine_run(&call, fail);
-	m->pid = rc == 1 ? call.pid : 0;
-	if (rc == 1)
-		return 0;
-	backup_unmount(m);
-	if (rc >= 0)
-		return vt_fail(fail, -EIO, "%s has mounted nothing",
-			       backup_engine_names[r->conf.engine]);
-	return rc;
-}
-
-/*
- * Neither engine reports damage in a mount: it only fails the read, or borg ends. So the point
- * is read once more to find the reason, if that takes little time.
- */
-int backup_mount_check(const struct backup_mount *m, bool suspected, struct vt_fail *fail)
-{
-	struct statfs unused;
-	struct backup_point point = m->point;
-	enum backup_engine engine = m->repository->conf.engine;
-	bool ended = statfs(m->at, &unused) != 0 || vt_mount_at(m->at, NULL, 0, NULL) != 1;
-	if (!ended && !suspected)
-		return 0;
-	bool is_read = backup_is_small(&(struct backup_points){.point = &point, .count = 1});
-	if (is_read && backup_read_point(m->repository, &point, fail) < 0)
-		return fail->code;
-	if (ended)
-		return vt_fail(fail, -EIO,
-			       "%s mount has ended, as it does if the backup is damaged or the "
-			       "repository is not reached; run `vmtwin backup --check`",
-			       backup_engine_names[engine]);
-	if (!is_read)
-		fprintf(stderr,
-			"If a file of %s has given an input/output error, that backup is damaged; "
-			"run `vmtwin backup --check`\n",
-			point.name);
-	return 0;
-}
-
-void backup_unmount(struct backup_mount *m)
-{
-	if (m->pid > 0)
-		engine_stop(m->pid, SIGKILL);
-	m->pid = 0;
-	umount2(m->at, MNT_DETACH | UMOUNT_NOFOLLOW);
-	rmdir(m->at);
-}
-
-/*
- * Fetches a backup by copying it from a mount, because restic before 0.15 would fill each hole of a
- * sparse image.
- */
-static int copy_from_mount(struct engine_call call, const struct backup_point *point,
-			   struct vt_fail *fail)
-{
-	struct backup_mount m;
-	mkdir(VT_CACHE_DIR, 0700);
-	int rc = backup_mount(&m, call.repository, point,
-			      VT_WORD(VT_CACHE_DIR "/fetch.%d", getpid()), false, fail);
-	if (rc < 0)
-		return rc;
-	call.words =
-	    ARGV("/bin/cp", "--archive", "--sparse=always", VT_WORD("%s/.", m.directory), ".");
-	rc = engine_run(&call, fail);
-	backup_unmount(&m);
-	return rc;
-}
-
-int backup_fetch(const struct backup_repository *r, const struct backup_point *point,
-		 const char *directory, struct vt_fail *fail)
-{
-	struct engine_call call = {.repository = r,
-				   .directory = directory,
-				   .words = ARGV("restore", "--sparse", "--help")};
-	if (r->conf.engine == BACKUP_RESTIC && engine_run(&call, NULL) == -EIO)
-		return copy_from_mount(call, point, fail);
-	call.words = r->conf.engine == BACKUP_BORG
-			 ? ARGV("extract", "--bypass-lock", "--sparse", VT_WORD("::%s", point->id))
-			 : ARGV("restore", RESTIC_READS, "--sparse", "--target", ".", point->id);
-	return engine_run(&call, fail);
 }

@@ -10,11 +10,13 @@
 #include <sys/types.h>
 
 #include "backup/repository/conf.h"
+#include "backup/segments/segment.h"
 #include "base/version.h"
 
-/* docs/internals/DISK-FORMAT.md describes a point. It holds these, and nothing else. */
-#define BACKUP_FORMAT 2
-#define BACKUP_FILES "files"	      /* the unit's directory, as the view showed it */
+/* docs/internals/DISK-FORMAT.md describes a point. It holds these, and segments. */
+#define BACKUP_FORMAT 3
+#define BACKUP_FIRST_SEGMENTED 3      /* the format */
+#define BACKUP_FILES SEGMENTS_FILES   /* the unit's directory, as the view showed it */
 #define BACKUP_UNIT_FILE "unit.conf"  /* the unit's file on the host that made the point */
 #define BACKUP_SECRETS "secrets.json" /* if the VM has any, and the repository is encrypted */
 
@@ -22,6 +24,11 @@
 #define BACKUP_NAME_TEXT 128
 #define BACKUP_UUID_TEXT 37
 #define BACKUP_GUIDE VT_GUIDE "BACKUP.md"
+
+/* The backups of a VM that are later than `since`, up to `until`, may lack writes. */
+struct backup_doubt {
+	time_t since, until;
+};
 
 struct backup_point {
 	char name[BACKUP_NAME_TEXT]; /* for people: vmtwin-SITE-UNIT-20260131T010000Z */
@@ -31,7 +38,13 @@ struct backup_point {
 	/* This pair has made the backup. On a new pair, this is false for all backups. */
 	bool own;
 	bool good;
-	bool partial;		     /* it lacks a disk or a key of its VM */
+	bool partial;		    /* it lacks a disk or a key of its VM */
+	bool frequent;		    /* the key `every` has asked for it */
+	bool doubtful;		    /* a later point doubts it */
+	struct backup_doubt doubts; /* about earlier points */
+	/* Where restic cannot tag a snapshot as good, a second one, its receipt, says that. */
+	char confirms[BACKUP_NAME_TEXT]; /* of a receipt: that snapshot's id */
+	bool by_receipt;	     /* it is such a snapshot, or the receipt that makes it good */
 	bool damaged;		     /* as far as a check of this process has found */
 	char uuid[BACKUP_UUID_TEXT]; /* of the VM; "": not known. See backup_identify() */
 	bool holds_no_vm;	     /* it has a point's name, but no unit's file */
@@ -76,6 +89,11 @@ bool backup_has_no_good_successor(const struct backup_points *points,
  */
 struct backup_point *backup_last_whole(const struct backup_points *points,
 				       const struct backup_vm *vm, time_t until);
+/* Returns true if the doubt is about the time of this point. */
+static inline bool backup_is_doubted(const struct backup_point *point, struct backup_doubt doubt)
+{
+	return point->moment > doubt.since && point->moment <= doubt.until;
+}
 /* Returns the number of good points that have this VM's name, but belong to other VMs. */
 size_t backup_count_namesakes(const struct backup_points *points, const struct backup_vm *vm);
 /*
@@ -109,6 +127,8 @@ struct backup_foreign_archives {
 struct backup_repository {
 	struct backup_conf conf;
 	const struct backup_tick *tick; /* may be NULL */
+	/* Lists may come from restic's cache, which is fast, but hides a damaged snapshot. */
+	bool is_hurried;
 	/* Set by backup_list(), which precedes all other calls: */
 	struct backup_points points; /* of all units and pairs, good or not, the oldest first */
 	/* A point is damaged. Then borg lists no notes, and restic leaves that point out. */
@@ -156,35 +176,9 @@ int backup_probe(struct backup_repository *r, struct vt_fail *fail);
 /*
  * Extracts the point into an empty directory, as sparse files with their owners and modes. Nothing
  * is flushed. Returns 0, or a negative errno with a message in `fail`; a failure may leave a part
- * of the files there.
+ * of the files there. Segments are checked, and put together.
  */
 int backup_fetch(const struct backup_repository *r, const struct backup_point *point,
 		 const char *directory, struct vt_fail *fail);
-
-struct backup_mount {
-	char directory[VT_PATH_MAX + BACKUP_NAME_TEXT]; /* has BACKUP_FILES and BACKUP_UNIT_FILE */
-	/* private */
-	char at[VT_PATH_MAX];
-	pid_t pid;
-	const struct backup_repository *repository;
-	struct backup_point point;
-};
-/*
- * Mounts the point read-only at mount->directory, which is `at` or below it. `at` is created, and
- * backup_unmount() removes it. If for_all is true, every user who can reach `at` may read all of
- * the point, so protect its parent. `r` must outlast the mount. Returns 0, or a negative errno with
- * a message in `fail`.
- */
-int backup_mount(struct backup_mount *mount, const struct backup_repository *r,
-		 const struct backup_point *point, const char *at, bool for_all,
-		 struct vt_fail *fail);
-/*
- * Checks that the mount has delivered all that was read from it. `suspected` says that a reader has
- * failed. Returns 0, or a negative errno with a message in `fail`: -EUCLEAN if the point is
- * damaged.
- */
-int backup_mount_check(const struct backup_mount *mount, bool suspected, struct vt_fail *fail);
-/* Kills the engine that serves the mount, unmounts it, and removes the mount point. */
-void backup_unmount(struct backup_mount *mount);
 
 #endif

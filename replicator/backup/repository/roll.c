@@ -110,7 +110,7 @@ static GPtrArray *compare(struct roll *roll, const struct backup_repository *r, 
 	unsigned known = missing->len, at;
 	roll->names = g_ptr_array_new_with_free_func(g_free);
 	for (struct backup_point *p = r->points.point; p < r->points.point + r->points.count; p++) {
-		if (!p->good ||
+		if (!p->good || p->frequent ||
 		    g_ptr_array_find_with_equal_func(roll->names, p->name, g_str_equal, NULL))
 			continue;
 		g_ptr_array_add(roll->names, g_strdup(p->name));

@@ -3,7 +3,7 @@
  * The roll names the points that this pair has seen in a restic repository, and has not deleted.
  * restic takes a snapshot whose file is absent for a deleted one, and frees its data. So nothing is
  * freed while a point of the roll is missing. Only the host that has the turn changes its roll, and
- * the newer of the two counts (docs/internals/DISK-FORMAT.md).
+ * the newer of the two counts (docs/internals/DISK-FORMAT.md). Frequent points are not in it.
  */
 #ifndef VMTWIN_BACKUP_REPOSITORY_ROLL_H
 #define VMTWIN_BACKUP_REPOSITORY_ROLL_H

@@ -2,11 +2,13 @@
 /*
  * Creates, prunes and checks the points (backups) in a repository. The caller must make sure that
  * no other process of the pair writes there at the same time, because all locks of the pair are
- * treated as stale. Among the errors, -ENOSPC means that the repository is full, and -EUCLEAN that
- * it is damaged.
+ * treated as stale. Only backup_save() with restic may run beside others of its kind. Among the
+ * errors, -ENOSPC means that the repository is full, and -EUCLEAN that it is damaged.
  */
 #ifndef VMTWIN_BACKUP_REPOSITORY_SAVE_H
 #define VMTWIN_BACKUP_REPOSITORY_SAVE_H
+
+#include <errno.h>
 
 #include "backup/repository/repository.h"
 #include "base/paths.h"
@@ -33,26 +35,34 @@ int backup_init(const struct backup_repository *r, struct vt_fail *fail);
 /* Flushes the engine's cache to disk and marks it as intact. Call it after the last write. */
 void backup_flush_cache(void);
 
-/* ---- save.c ---- */
+/* ---- save.c, save_borg.c, save_restic.c ---- */
 
 struct backup_save {
 	struct backup_repository *repository;
-	struct backup_point point; /* the caller sets unit, uuid, moment and partial */
+	struct backup_point point; /* the caller sets its unit, moment and notes */
+	const char *source;	   /* a directory that has BACKUP_UNIT_FILE until the end */
 	bool damaged;		   /* the repository may lack data that its points name */
 	bool unchecked;		   /* the last reading of the repository has failed */
 	bool has_secrets;	   /* the directory has BACKUP_SECRETS too */
 	bool reads_back;	   /* the point stays only if all of it can be read */
 	/* Is called when the engine has read the files. Only if it returns 0 is there a point. */
 	int (*confirm)(void *ctx, struct vt_fail *fail);
+	/* Returns true if another backup of the pair is being made. */
+	bool (*has_company)(void *ctx);
 	void *ctx;
-	uint64_t read_bytes; /* bytes that the engine will read; set by backup_save() */
 };
 
 /*
- * Saves `directory`, which holds BACKUP_FILES and BACKUP_UNIT_FILE, as a new point, and completes
- * s->point. Returns 0, or a negative errno with a message in `fail`.
+ * Saves `directory` as a new point, and completes s->point. For borg and restic that is a split
+ * (backup/segments/split.h), at the same path each time. Returns 0, or a negative errno with a
+ * message in `fail`: -EBADMSG as for backup_read_point().
  */
 int backup_save(struct backup_save *s, const char *directory, struct vt_fail *fail);
+/*
+ * Tags the points as good that only a receipt confirms, for those who use restic by hand. Frequent
+ * ones are left as they are. Returns 0, or a negative errno with a message in `fail`.
+ */
+int backup_tag_confirmed(struct backup_repository *r, struct vt_fail *fail);
 
 /* ---- prune.c ---- */
 
@@ -119,11 +129,20 @@ int backup_read_back(struct backup_repository *r, struct vt_outcome *state, bool
  * updates `state`. Returns 0, even if some lack data, or a negative errno with a message in `fail`.
  */
 int backup_assess(struct backup_repository *r, struct vt_outcome *state, struct vt_fail *fail);
+
+/* ---- fetch.c ---- */
+
 /*
  * Reads and decrypts all of one point, and discards the data. Returns 0, or a negative errno with a
- * message in `fail`: -EUCLEAN if the point is damaged.
+ * message in `fail`: -EUCLEAN if the engine finds damage, or -EBADMSG if it finds none, but a
+ * segment is missing or does not have the content of its name.
  */
 int backup_read_point(const struct backup_repository *r, const struct backup_point *point,
 		      struct vt_fail *fail);
+/* Returns true if that result says that the point cannot be restored. */
+static inline bool backup_is_spoilt(int result)
+{
+	return result == -EUCLEAN || result == -EBADMSG;
+}
 
 #endif

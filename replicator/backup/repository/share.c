@@ -23,6 +23,11 @@ bool backup_is_small(const struct backup_points *points)
 	return bytes <= SMALL_BYTES;
 }
 
+static double nightly_bytes(const struct backup_point *p)
+{
+	return p->frequent ? 0 : (double)p->data_bytes;
+}
+
 /*
  * The backups of one night contain each VM once. The largest night is used, so that a night in
  * which some have failed does not count.
@@ -31,9 +36,9 @@ static double bytes_of_largest_night(const struct backup_points *points)
 {
 	double bytes = 0, max_bytes = 0;
 	for (size_t first = 0, last = 0; last < points->count; last++) {
-		bytes += (double)points->point[last].data_bytes;
+		bytes += nightly_bytes(&points->point[last]);
 		while (points->point[last].moment - points->point[first].moment > DAY_S * 3 / 4)
-			bytes -= (double)points->point[first++].data_bytes;
+			bytes -= nightly_bytes(&points->point[first++]);
 		max_bytes = MAX(max_bytes, bytes);
 	}
 	return max_bytes;

@@ -5,6 +5,7 @@
 #include <inttypes.h>
 #include <libgen.h>
 #include <string.h>
+#include <sys/file.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -12,6 +13,7 @@
 #include "backup/repository/roll.h"
 #include "backup/repository/save.h"
 #include "base/os/boot_id.h"
+#include "base/os/lock.h"
 #include "base/os/read_file.h"
 #include "base/os/replace.h"
 #include "base/os/spawn.h"
@@ -28,11 +30,8 @@ static bool is_of_this_boot(const char *mark, char boot[VT_BOOT_ID_TEXT])
 	return strcmp(text, boot) == 0;
 }
 
-/*
- * Marks the cache as in use, after discarding one that an earlier boot has left in use. The engines
- * do not flush their caches, and a cache that a power cut has damaged would fail each later backup.
- */
-static int use_cache(struct vt_fail *fail)
+/* The engines do not flush their caches, and one that a power cut has damaged fails each backup. */
+static int mark_as_in_use(void)
 {
 	char boot[VT_BOOT_ID_TEXT];
 	if (is_of_this_boot(VT_CACHE_DIR "/" CACHE_IN_USE, boot))
@@ -40,41 +39,77 @@ static int use_cache(struct vt_fail *fail)
 	if (access(VT_CACHE_DIR "/" CACHE_IN_USE, F_OK) == 0)
 		vt_run(ARGV("/bin/rm", "-rf", (VT_CACHE_DIR "/borg"), (VT_CACHE_DIR "/restic")),
 		       REMOVE_MS, NULL, 0);
+	return vt_put_file(VT_CACHE_DIR, CACHE_IN_USE, boot, 0600);
+}
+
+/*
+ * Marks the cache as in use, after discarding one that an earlier boot has left in use. Returns a
+ * descriptor whose shared lock keeps that mark in place, or a negative errno.
+ */
+static int use_cache(struct vt_fail *fail)
+{
 	mkdir(VT_CACHE_DIR, 0700);
-	int rc = vt_put_file(VT_CACHE_DIR, CACHE_IN_USE, boot, 0600);
-	if (rc < 0)
-		return vt_fail(fail, rc, "cannot write to " VT_CACHE_DIR ": %s", strerror(-rc));
-	return 0;
+	int dir = vt_lock_dir(VT_CACHE_DIR, REMOVE_MS, fail);
+	if (dir < 0)
+		return dir;
+	int rc = mark_as_in_use();
+	int mark = openat(dir, CACHE_IN_USE, O_RDONLY | O_CLOEXEC);
+	if (rc == 0 && (mark < 0 || flock(mark, LOCK_SH) < 0))
+		rc = -errno;
+	close(dir);
+	if (rc == 0)
+		return mark;
+	if (mark >= 0)
+		close(mark);
+	return vt_fail(fail, rc, "cannot write to " VT_CACHE_DIR ": %s", strerror(-rc));
 }
 
 void backup_flush_cache(void)
 {
 	char boot[VT_BOOT_ID_TEXT];
-	int dir = open(VT_CACHE_DIR, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+	int dir = vt_lock_dir(VT_CACHE_DIR, REMOVE_MS, &(struct vt_fail){});
 	if (dir < 0)
 		return;
-	if (is_of_this_boot(VT_CACHE_DIR "/" CACHE_IN_USE, boot) && syncfs(dir) == 0)
+	int mark = openat(dir, CACHE_IN_USE, O_RDONLY | O_CLOEXEC);
+	if (mark >= 0 && flock(mark, LOCK_EX | LOCK_NB) == 0 &&
+	    is_of_this_boot(VT_CACHE_DIR "/" CACHE_IN_USE, boot) && syncfs(dir) == 0)
 		unlinkat(dir, CACHE_IN_USE, 0);
+	if (mark >= 0)
+		close(mark);
 	close(dir);
+}
+
+/* borg removes stale locks itself. restic is asked to, when it has met one. */
+static int run_past_locks(struct engine_call *call, struct vt_fail *fail)
+{
+	struct vt_fail why = {};
+	struct engine_call unlock = {.repository = call->repository,
+				     .role = ENGINE_UNLOCKS,
+				     .words = ARGV("unlock")};
+	int rc = engine_run(call, &why);
+	if (rc >= 0)
+		return rc;
+	if (rc != -ENOLCK || call->repository->conf.engine != BACKUP_RESTIC)
+		return vt_fail(fail, rc, "%s", why.text);
+	rc = engine_run(&unlock, fail);
+	if (rc < 0)
+		return rc;
+	if (call->stdout_text)
+		free(*call->stdout_text);
+	if (call->stderr_text)
+		free(*call->stderr_text);
+	return engine_run(call, fail);
 }
 
 int engine_write(struct engine_call *call, struct vt_fail *fail)
 {
-	int rc = use_cache(fail);
+	int mark = use_cache(fail);
 	call->role = ENGINE_WRITES;
-	if (rc < 0)
-		return rc;
-	return engine_run(call, fail);
-}
-
-int engine_unlock(const struct backup_repository *r, struct vt_fail *fail)
-{
-	struct engine_call call = {.repository = r,
-				   .role = ENGINE_UNLOCKS,
-				   .words = ARGV("unlock")};
-	if (r->conf.engine == BACKUP_RESTIC)
-		return engine_run(&call, fail);
-	return 0;
+	if (mark < 0)
+		return mark;
+	int rc = run_past_locks(call, fail);
+	close(mark);
+	return rc;
 }
 
 static int make_password(const char *path, struct vt_fail *fail)

@@ -39,6 +39,10 @@ void vt_outcome_put(const struct vt_outcome *o, enum vt_outcome_kind kind, struc
 		vt_json_number(to, "shares", o->shares);
 		vt_json_number(to, "round_time", (uint64_t)o->round_time);
 	}
+	if (kind == VT_DOUBT) {
+		vt_json_number(to, "since", (uint64_t)o->since);
+		vt_json_number(to, "until", (uint64_t)o->until);
+	}
 	if (kind != VT_LAST_DRILL)
 		return;
 	vt_json_text(to, "result", vt_drill_results[o->result]);
@@ -57,6 +61,8 @@ bool vt_outcome_take(struct vt_outcome *o, const struct json_object *from)
 							 VT_DAMAGE_NONE),
 				 .shares = (unsigned)vt_json_get_number(from, "shares"),
 				 .round_time = vt_json_get_number(from, "round_time"),
+				 .since = vt_json_get_number(from, "since"),
+				 .until = vt_json_get_number(from, "until"),
 				 .picture = vt_json_get_bool(from, "picture"),
 				 .order = vt_json_get_number(from, "order")};
 	vt_text_line(o->text, sizeof o->text, vt_json_get_text(from, "text"));

@@ -20,7 +20,7 @@
  * next outcome ends it (VT_OUTCOMES: none). VT_DAMAGED_BACKUP says that the last good backup cannot
  * be restored, nor any other; it has a text if the cause is not damage. A read-back concerns the
  * repository, so all units have the same one. So does a roll call, which has a text while backups
- * are missing.
+ * are missing. VT_DOUBT says that hashes of the unit were found to be wrong.
  */
 #define VT_OUTCOME_TABLE(ROW)                                                          \
 	ROW(VT_GOOD_BACKUP, "backup", "good", VT_DAMAGED_BACKUP)                       \
@@ -29,7 +29,9 @@
 	ROW(VT_LAST_DRILL, "drill", "drill", VT_OUTCOMES)                              \
 	ROW(VT_READ_BACK, "read_back", "read_back", VT_OUTCOMES)                       \
 	ROW(VT_FAILED_READ_BACK, "failed_read_back", "failed_read_back", VT_READ_BACK) \
-	ROW(VT_ROLL_CALL, "roll_call", "roll_call", VT_OUTCOMES)
+	ROW(VT_ROLL_CALL, "roll_call", "roll_call", VT_OUTCOMES)                       \
+	ROW(VT_DOUBT, "doubt", "doubt", VT_VERIFIED)                                   \
+	ROW(VT_VERIFIED, "verified", "verified", VT_DOUBT)
 
 #define VT_OUTCOME_KIND(kind, ...) kind,
 enum vt_outcome_kind { VT_OUTCOME_TABLE(VT_OUTCOME_KIND) VT_OUTCOMES };
@@ -60,6 +62,8 @@ struct vt_outcome {
 	enum vt_damage damage;
 	unsigned shares;    /* that have been read in this round */
 	int64_t round_time; /* when the last round through all data has ended; 0: none has */
+	/* Of a doubt: the backups after `since`, up to `until`, may lack writes. */
+	int64_t since, until;
 	/* Set by vt_outcome_record: */
 	bool picture;
 	char host[VT_HOST_NAME_MAX + 1];

@@ -2,10 +2,12 @@
 #include "cluster/errand/claim.h"
 
 #include <errno.h>
+#include <inttypes.h>
 #include <poll.h>
 #include <stdio.h>
 #include <string.h>
 
+#include "base/os/stamp.h"
 #include "base/text/advice.h"
 
 #define JOIN_MS 30000 /* corosync does nothing while it forms a ring */
@@ -16,6 +18,7 @@
 static const char *const prefixes[] = {[CLAIM_OF_COMMAND] = "vmtwin-hold/",
 				       [CLAIM_OF_STEP] = "vmtwin-step/",
 				       [CLAIM_OF_BACKUP] = "vmtwin-backup/",
+				       [CLAIM_OF_FREQUENT] = "vmtwin-often/",
 				       [CLAIM_OF_READER] = "vmtwin-reader/"};
 
 void claim_name(char out[CLAIM_NAME_MAX], enum claim_kind kind, const char *unit, uint32_t number,
@@ -106,18 +109,42 @@ int claim_take_backup(struct errand_group *claim, const char *holder, struct vt_
 	return take(claim, CLAIM_OF_BACKUP, "", holder, fail);
 }
 
-static void on_backup(void *ctx, const char *group)
+/* The unit's own name could leave too little room for the holder. */
+int claim_take_frequent(struct errand_group *claim, const char *unit, const char *holder,
+			struct vt_fail *fail)
 {
-	struct attempt *a = ctx;
-	const char *holder = claim_conflicting_holder(group, CLAIM_OF_BACKUP, "");
-	a->joined |= holder && strcmp(holder, a->name) == 0;
+	char token[17] = "";
+	if (unit[0])
+		snprintf(token, sizeof token, "%" PRIx64, vt_stamp(0, unit, strlen(unit)));
+	return take(claim, CLAIM_OF_FREQUENT, token, holder, fail);
 }
 
-bool claim_has_backup(const char *holder)
+struct census {
+	enum claim_kind kind;
+	const char *holder;
+	bool has_own, has_other;
+};
+
+static void on_holder(void *ctx, const char *group)
 {
-	struct attempt a = {.joined = false};
-	snprintf(a.name, sizeof a.name, "%s", holder);
-	return errand_groups(on_backup, &a) == 0 && a.joined;
+	struct census *c = ctx;
+	const char *holder = claim_conflicting_holder(group, c->kind, "");
+	if (holder && strcmp(holder, c->holder) == 0)
+		c->has_own = true;
+	else if (holder)
+		c->has_other = true;
+}
+
+bool claim_is_held(enum claim_kind kind, const char *holder)
+{
+	struct census c = {.kind = kind, .holder = holder};
+	return errand_groups(on_holder, &c) == 0 && c.has_own;
+}
+
+bool claim_has_company(enum claim_kind kind, const char *holder)
+{
+	struct census c = {.kind = kind, .holder = holder};
+	return errand_groups(on_holder, &c) != 0 || c.has_other;
 }
 
 static void mark(struct errand_group *group, enum claim_kind kind, const char *unit,

@@ -36,13 +36,27 @@ void claim_mark_step(struct errand_group *step, const char *unit, const char *wh
  * backup claims. holder, the release and the result are as for claim_take().
  */
 int claim_take_backup(struct errand_group *claim, const char *holder, struct vt_fail *fail);
-/* Returns true if this holder certainly still has the backup claim; false also on errors. */
-bool claim_has_backup(const char *holder);
+/*
+ * Claims the right to make a frequent backup of the unit, beside those of others. With the unit ""
+ * it keeps all frequent backups away. holder, the release and the result are as for claim_take().
+ */
+int claim_take_frequent(struct errand_group *claim, const char *unit, const char *holder,
+			struct vt_fail *fail);
 /* Marks the repository as being read by the job `what`, in the same way as a step marks its unit.
  */
 void claim_mark_reader(struct errand_group *reader, const char *what);
 
-enum claim_kind { CLAIM_OF_COMMAND, CLAIM_OF_STEP, CLAIM_OF_BACKUP, CLAIM_OF_READER };
+enum claim_kind {
+	CLAIM_OF_COMMAND,
+	CLAIM_OF_STEP,
+	CLAIM_OF_BACKUP,
+	CLAIM_OF_FREQUENT,
+	CLAIM_OF_READER
+};
+/* Returns true if this holder certainly still has a claim of that kind; false also on errors. */
+bool claim_is_held(enum claim_kind kind, const char *holder);
+/* Returns true if another holder has a claim of that kind, or if that is not known. */
+bool claim_has_company(enum claim_kind kind, const char *holder);
 /*
  * Looks for a claim of the given kind that conflicts with a claim of the unit. Returns 1 and copies
  * its holder to `holder` if there is one, 0 if there is none, or a negative errno.

@@ -4,13 +4,14 @@
 #define VMTWIN_COMMANDS_BACKUPS_BACKUP_H
 
 #include "backup/repository/save.h"
+#include "backup/segments/split.h"
 #include "commands/backups/viewing.h"
 
 struct backup {
 	struct job job;
 	struct backup_repository repository;
-	bool if_due;
-	char **units; /* the names of all units of this host */
+	bool if_due, frequent; /* the timers have asked: --due, --frequent */
+	char **units;	       /* the names of all units of this host */
 	int unit_count;
 	bool has_read, has_saved, has_pruned, has_made_room; /* in this run */
 	bool misses_points;				     /* see backup_call_roll() */
@@ -18,18 +19,27 @@ struct backup {
 	/* The state of the current turn (see backup_take_turn()): */
 	const char *unit; /* the unit being saved, or any unit that shows the other host's state */
 	char holder[CLAIM_NAME_MAX];
-	bool paired; /* the other host has been seen during this turn */
+	bool paired;			    /* the other host has been seen during this turn */
+	struct errand_group among_frequent; /* see claim_take_frequent() */
+	bool is_alone;			    /* no frequent backup runs beside this process */
 	struct backup_tick tick;
 	/* The state of the unit that is being saved: */
 	struct backup_save save;
-	char lack[400]; /* why the point is partial */
+	char lack[400];					 /* why the point is partial */
+	char source[VT_PATH_MAX], split_at[VT_PATH_MAX]; /* see backup_stage_enter() */
+	int stage_lock;
+	uint64_t read_bytes; /* from this host's disk */
+	bool rereads;	     /* the hashes may be wrong, so all is read */
 	struct view view;
+	struct hashing hashing;
+	struct split split;
 	struct job_bar bar;
 	int task;
-	uint64_t began_ns;
+	uint64_t began_ns, bar_ns,
+	    shown_ns; /* when the step and its bar began; the last progress */
 	/* The number of polls in a row in which vmtwind has not reported the unit. */
 	unsigned unreported_polls;
-	bool viewing;
+	bool viewing, splitting;
 };
 
 /* Returns the seconds that have passed since b->began_ns. */
@@ -40,7 +50,8 @@ static inline long backup_took_s(const struct backup *b)
 
 /* Unless they say otherwise, functions return 0, or a negative errno with `fail` set. */
 
-/* ---- backup_turn.c: only one of the two hosts runs a backup engine at a time ---- */
+/* ---- backup_turn.c: only one backup engine of the pair runs at a time, but for frequent ones ----
+ */
 
 /*
  * Waits for the turn, which is the right to use the repository, and takes it. `unit` becomes
@@ -48,6 +59,21 @@ static inline long backup_took_s(const struct backup *b)
  * Returns 0, or a negative errno with `fail` set: -EBUSY if the wait has timed out.
  */
 int backup_take_turn(struct backup *b, const char *unit, struct vt_fail *fail);
+/* Does the same for saving the unit. With restic, frequent backups go on meanwhile. */
+int backup_take_turn_to_save(struct backup *b, const char *unit, struct vt_fail *fail);
+/*
+ * Keeps frequent backups away, as a check and pruning need. Returns false if one runs, and has not
+ * ended in time.
+ */
+bool backup_be_alone(struct backup *b);
+/* Lets frequent backups run again, if the engine can make several at once. */
+void backup_allow_company(struct backup *b);
+/* Returns true if another backup of the pair runs beside that of `b`, a struct backup. */
+bool backup_has_company(void *b);
+/* Begins the progress bar of a step; `doing` may be NULL. */
+void backup_begin_progress(struct backup *b, const char *doing);
+/* Shows the step's progress here and in status. */
+void backup_show_progress(struct backup *b, uint64_t done_bytes, uint64_t total_bytes);
 /* ask_for_name() during a turn. Ctrl-C at the question ends the command. */
 enum exit_code backup_confirm(const char *kind, const char *name, bool yes);
 /* Gives up the turn, and restores the default handling of signals. */
@@ -61,11 +87,58 @@ int backup_check_may_continue(struct backup *b, bool saves, struct vt_fail *fail
 /* Returns true if SIGINT, SIGTERM or SIGHUP has arrived during a turn. */
 bool backup_is_interrupted(void);
 
+/* ---- backup_unit.c ---- */
+
+/* Returns true if the unit b->job.subject is known to need no backup in this night any more. */
+bool backup_is_done_tonight(const struct backup *b);
+/* Prints that no backup was made, and why. Returns EX_FAILED. */
+enum exit_code backup_failed(const struct backup *b, const char *why);
+/* Takes a turn, saves this host's copy of the unit, records the result, and prunes. */
+enum exit_code backup_save_here(struct backup *b, const struct vt_unitconf *unit);
+/* Reassesses and compacts the whole repository if needed, which is done once for all units. */
+void backup_finish(struct backup *b);
+
+/* ---- backup_frequent.c ---- */
+
+/*
+ * Runs --frequent without a unit: starts that for each unit that is due, until none is due or
+ * running. Returns an exit code.
+ */
+enum exit_code backup_run_frequent(struct backup *b);
+
+/* ---- backup_hash.c ---- */
+
+/*
+ * Takes the lock by which one process at a time views the unit for a backup, and makes the
+ * directory b->source. Returns 0, or a negative errno: -EWOULDBLOCK if another one has the lock.
+ */
+int backup_stage_enter(struct backup *b, const char *unit);
+void backup_stage_leave(struct backup *b);
+/* Returns when this host has last begun to hash or save the unit, or 0 if not since its boot. */
+time_t backup_last_attempt(const char *unit);
+void backup_note_attempt(const char *unit);
+/*
+ * Updates this host's hashes from the open b->view, and records strays as a doubt. `saves` says
+ * that a backup follows. Call hashing_close(&b->hashing) before the view is closed.
+ */
+int backup_hash_view(struct backup *b, const struct vt_unitconf *unit, bool saves,
+		     struct vt_fail *fail);
+/*
+ * Updates the hashes of a unit that the other host saves, so that this one could follow on after a
+ * move. Does nothing while this host hashes another one. Returns an exit code.
+ */
+enum exit_code backup_hash_only(struct backup *b, const struct vt_unitconf *unit);
+/* Prints and records, for the alarm and the next backups, that the unit's hashes were wrong. */
+void backup_record_doubt(struct backup *b, const char *unit, struct vt_outcome doubt);
+/* Does that because a point's segments do not match their names, as `why` says. */
+void backup_record_misnamed(struct backup *b, const char *unit, const char *why);
+
 /* ---- backup_point.c ---- */
 
 /*
  * Makes one backup of the unit: opens a view of it, checks that the VM's files are complete, and
- * saves them to the repository. Returns 0, or a negative errno with `fail` set.
+ * saves them to the repository. The caller has entered the stage. Returns 0, or a negative errno
+ * with `fail` set: -EILSEQ as split_close() does, or -EBADMSG as backup_save() does.
  */
 int backup_make_point(struct backup *b, const struct vt_unitconf *unit, struct vt_fail *fail);
 

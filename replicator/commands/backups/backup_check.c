@@ -85,7 +85,7 @@ static const struct backup_point *find_last_whole(struct backup *b, const struct
 		if (!point)
 			return NULL;
 		if (b->reading.damage != VT_DAMAGE_INSIDE ||
-		    backup_read_point(&b->repository, point, NULL) != -EUCLEAN)
+		    !backup_is_spoilt(backup_read_point(&b->repository, point, NULL)))
 			return point;
 		point->damaged = true;
 	}
@@ -211,6 +211,14 @@ static int list(struct backup *b, struct vt_fail *fail)
 				    fail);
 }
 
+static void check_tonight(struct backup *b)
+{
+	struct vt_fail fail = {};
+	if (backup_read_back_and_report(b, false) && !b->reading.damage &&
+	    backup_tag_confirmed(&b->repository, &fail) < 0)
+		job_print(&b->job, "backups with a receipt have not got their tag: %s", fail.text);
+}
+
 /* The check comes before the night's backups, so that they do not build on damaged data. */
 int backup_list_and_check_if_due(struct backup *b, struct vt_fail *fail)
 {
@@ -218,6 +226,8 @@ int backup_list_and_check_if_due(struct backup *b, struct vt_fail *fail)
 	if (r->conf.engine == BACKUP_COMMAND)
 		return 0;
 	load_reading(b);
+	if (b->frequent)
+		return backup_list_names(r, fail);
 	if (b->has_read) {
 		if (backup_list_names(r, fail) < 0)
 			return fail->code;
@@ -228,10 +238,35 @@ int backup_list_and_check_if_due(struct backup *b, struct vt_fail *fail)
 	if (rc < 0)
 		return rc;
 	b->has_read = true;
-	if (!backup_is_fresh(&r->conf, b->reading.time, time(NULL)) ||
-	    (!b->if_due && backup_is_small(&r->points)))
-		backup_read_back_and_report(b, false);
+	bool is_due = !backup_is_fresh(&r->conf, b->reading.time, time(NULL)) ||
+		      (!b->if_due && backup_is_small(&r->points));
+	if (is_due && backup_be_alone(b))
+		check_tonight(b);
+	backup_allow_company(b);
 	return 0;
+}
+
+/* Returns false if the newest point of one of the VMs cannot be read, or is misnamed. */
+static bool compare_newest_with_names(struct backup *b)
+{
+	bool are_sound = true;
+	for (int i = 0; i < b->unit_count && !b->reading.damage && !backup_is_interrupted(); i++) {
+		struct vt_fail fail = {};
+		const struct backup_vm vm = backup_vm_of(b->units[i]);
+		const struct backup_point *point =
+		    backup_last_whole(&b->repository.points, &vm, time(NULL));
+		if (!point || point->format != BACKUP_FORMAT ||
+		    backup_read_point(&b->repository, point, &fail) == 0)
+			continue;
+		are_sound = false;
+		if (fail.code == -EBADMSG)
+			backup_record_misnamed(b, b->units[i], fail.text);
+		else if (fail.code == -EUCLEAN)
+			backup_record_damage(b, VT_WORD("%s cannot be read", point->name), &fail);
+		if (fail.code != -EBADMSG)
+			vt_error(EX_FAILED, "%s", fail.text);
+	}
+	return are_sound;
 }
 
 /* Returns an exit code. After EX_DONE, end_check() must follow. */
@@ -261,7 +296,7 @@ enum exit_code backup_check(struct backup *b, bool deletes)
 		code = vt_error(EX_FAILED, "%s", fail.text);
 	else if (deletes)
 		code = backup_delete_damaged(b);
-	else if (!backup_read_back_and_report(b, true))
+	else if (!backup_read_back_and_report(b, true) || !compare_newest_with_names(b))
 		code = EX_FAILED;
 	return end_check(b, code);
 }

@@ -28,6 +28,8 @@ static void print_json(const struct backup_points *points)
 		vt_json_text(to, "site", p->site);
 		vt_json_bool(to, "own", p->own);
 		vt_json_bool(to, "partial", p->partial);
+		vt_json_bool(to, "frequent", p->frequent);
+		vt_json_bool(to, "doubtful", p->doubtful);
 	}
 	puts(vt_json_line(document));
 	json_object_put(document);
@@ -46,9 +48,10 @@ static void print_table(const struct backup_points *points)
 		char when[32];
 		localtime_r(&p->moment, &local);
 		strftime(when, sizeof when, "%F %T", &local);
-		printf("%-*s  %s  %6.2f GiB  %-5s  %-8.8s  %s%s\n", width, p->unit, when,
+		printf("%-*s  %s  %6.2f GiB  %-5s  %-8.8s  %s%s%s%s\n", width, p->unit, when,
 		       (double)p->data_bytes / (1 << 30), p->own ? "this" : "other",
-		       p->uuid[0] ? p->uuid : "-", p->name, p->partial ? "  partial" : "");
+		       p->uuid[0] ? p->uuid : "-", p->name, p->frequent ? "  frequent" : "",
+		       p->partial ? "  partial" : "", p->doubtful ? "  doubtful" : "");
 	}
 }
 

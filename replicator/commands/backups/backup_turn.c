@@ -15,6 +15,8 @@
 #define TURN_MS (24L * 3600 * 1000)
 /* A host that has lost its turn stops its engine within this time. */
 #define LOST_TURN_MS 15000
+#define ALONE_MS (30 * 60 * 1000) /* for so long the night waits for frequent backups to end */
+#define ALONE_BY_HAND_MS 30000
 #define MAX_UNREPORTED_POLLS 5 /* vmtwind may be busy, or be restarted */
 
 static volatile sig_atomic_t interrupted;
@@ -29,10 +31,17 @@ bool backup_is_interrupted(void)
 	return interrupted != 0;
 }
 
-static void show_progress(struct backup *b)
+void backup_begin_progress(struct backup *b, const char *doing)
 {
-	uint64_t total = b->save.read_bytes, read = view_bytes_read(&b->view);
-	uint64_t ms = (vt_boottime_ns() - b->began_ns) / VT_NS_PER_MS + 1;
+	job_bar_end(&b->bar);
+	b->bar = (struct job_bar){.doing = doing};
+	b->bar_ns = b->shown_ns = vt_boottime_ns();
+}
+
+void backup_show_progress(struct backup *b, uint64_t read, uint64_t total)
+{
+	b->shown_ns = vt_boottime_ns();
+	uint64_t ms = (b->shown_ns - b->bar_ns) / VT_NS_PER_MS + 1;
 	struct vt_progress p = {.total_bytes = total,
 				.done_bytes = read < total ? read : total,
 				.bytes_per_s = read * 1000 / ms};
@@ -51,7 +60,9 @@ static void show_progress(struct backup *b)
 static bool has_turn(struct backup *b, const struct status_unit *unit)
 {
 	b->paired |= unit && !unit->host[1].gone;
-	return !(unit && b->paired && unit->host[1].gone) && claim_has_backup(b->holder);
+	if (unit && b->paired && unit->host[1].gone)
+		return false;
+	return claim_is_held(b->frequent ? CLAIM_OF_FREQUENT : CLAIM_OF_BACKUP, b->holder);
 }
 
 int backup_check_may_continue(struct backup *b, bool saves, struct vt_fail *fail)
@@ -77,8 +88,10 @@ static int on_tick(void *ctx, struct vt_fail *fail)
 {
 	struct backup *b = ctx;
 	int rc = backup_check_may_continue(b, b->viewing, fail);
-	if (rc == 0 && b->viewing)
-		show_progress(b);
+	if (rc == 0 && b->splitting)
+		backup_show_progress(b, b->split.shared->passed_bytes, b->split.total_bytes);
+	else if (rc == 0 && b->viewing)
+		backup_show_progress(b, view_bytes_read(&b->view), b->view.data_bytes);
 	return rc;
 }
 
@@ -90,38 +103,93 @@ static void on_signals(void (*handler)(int))
 	signal(SIGHUP, handler);
 }
 
-int backup_take_turn(struct backup *b, const char *name, struct vt_fail *fail)
+static bool shares(const struct backup *b)
+{
+	return b->repository.conf.engine == BACKUP_RESTIC;
+}
+
+/* Returns 1 if it has had to wait for the claim, 0 if not, or a negative errno. */
+static int await(struct backup *b, enum claim_kind kind, long limit_ms, struct vt_fail *fail)
 {
 	char other[CLAIM_NAME_MAX];
+	const char *unit = b->frequent && shares(b) ? b->unit : "";
+	uint64_t end_ns = vt_boottime_in_ms(limit_ms);
+	for (bool waited = false;; waited = true) {
+		struct vt_fail why = {};
+		int rc;
+		if (kind == CLAIM_OF_BACKUP)
+			rc = claim_take_backup(&b->job.claim, b->holder, &why);
+		else
+			rc = claim_take_frequent(&b->among_frequent, unit, b->holder, &why);
+		if (rc == 0)
+			return waited;
+		if (rc != -EBUSY || vt_boottime_ns() >= end_ns || interrupted)
+			return vt_fail(fail, rc, "%s", why.text);
+		if (!waited && claim_find(kind, "", other) == 1)
+			job_print(&b->job, "waiting for %s", other);
+		poll(NULL, 0, JOB_POLL_MS);
+	}
+}
+
+static int take_turn(struct backup *b, const char *name, bool alone, struct vt_fail *fail)
+{
 	struct status_overview overview;
-	bool waited = false;
-	int rc;
 	on_signals(SIG_DFL);
 	b->unit = name;
 	b->unreported_polls = 0;
 	b->tick = (struct backup_tick){on_tick, b};
 	b->repository.tick = &b->tick;
-	vt_message(b->holder, sizeof b->holder, "the backup of %.32s on %.32s", b->job.subject,
-		   b->job.self);
-	uint64_t end_ns = vt_boottime_in_ms(TURN_MS);
-	for (;;) {
-		rc = claim_take_backup(&b->job.claim, b->holder, fail);
-		if (rc != -EBUSY || vt_boottime_ns() >= end_ns)
-			break;
-		if (!waited && claim_find(CLAIM_OF_BACKUP, "", other) == 1)
-			job_print(&b->job, "waiting for %s", other);
-		poll(NULL, 0, JOB_POLL_MS);
-		waited = true;
+	vt_message(b->holder, sizeof b->holder, "the %sbackup of %.32s on %.32s",
+		   b->frequent ? "frequent " : "", b->job.subject, b->job.self);
+	int waited = await(b, b->frequent ? CLAIM_OF_FREQUENT : CLAIM_OF_BACKUP, TURN_MS, fail);
+	if (waited < 0)
+		return waited;
+	if (alone && !b->frequent && await(b, CLAIM_OF_FREQUENT, TURN_MS, fail) < 0) {
+		errand_group_leave(&b->job.claim);
+		return fail->code;
 	}
+	b->is_alone = alone;
 	/* The other host may have lost its turn, and not given it up. */
 	const struct status_unit *unit = job_overview(&overview, b->unit);
 	b->paired = unit && !unit->host[1].gone;
-	if (rc == 0 && (waited || !b->paired))
+	if (waited || !b->paired)
 		poll(NULL, 0, LOST_TURN_MS);
-	if (rc == 0)
-		on_signals(on_signal);
+	on_signals(on_signal);
 	b->began_ns = vt_boottime_ns();
-	return rc;
+	return 0;
+}
+
+int backup_take_turn(struct backup *b, const char *name, struct vt_fail *fail)
+{
+	return take_turn(b, name, true, fail);
+}
+
+int backup_take_turn_to_save(struct backup *b, const char *name, struct vt_fail *fail)
+{
+	return take_turn(b, name, !shares(b), fail);
+}
+
+bool backup_be_alone(struct backup *b)
+{
+	long limit_ms = b->if_due ? ALONE_MS : ALONE_BY_HAND_MS;
+	if (!b->is_alone && !b->frequent)
+		b->is_alone = await(b, CLAIM_OF_FREQUENT, limit_ms, NULL) >= 0;
+	return b->is_alone;
+}
+
+void backup_allow_company(struct backup *b)
+{
+	if (!shares(b) || b->frequent)
+		return;
+	errand_group_leave(&b->among_frequent);
+	b->is_alone = false;
+}
+
+bool backup_has_company(void *ctx)
+{
+	const struct backup *b = ctx;
+	return !b->is_alone && (claim_has_company(CLAIM_OF_FREQUENT, b->holder) ||
+				claim_has_company(CLAIM_OF_BACKUP, b->holder));
 }
 
 enum exit_code backup_confirm(const char *kind, const char *name, bool yes)
@@ -137,5 +205,7 @@ void backup_end_turn(struct backup *b)
 {
 	on_signals(SIG_DFL);
 	backup_flush_cache();
+	errand_group_leave(&b->among_frequent);
 	errand_group_leave(&b->job.claim);
+	b->is_alone = false;
 }

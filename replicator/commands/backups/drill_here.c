@@ -7,7 +7,8 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "backup/repository/repository.h"
+#include "backup/repository/mount.h"
+#include "backup/segments/join.h"
 #include "base/conf/conffile.h"
 #include "base/os/dir.h"
 #include "base/os/domain_files.h"
@@ -36,6 +37,8 @@ struct source {
 	struct view view;
 	struct backup_mount mount;
 	bool has_view, has_mount;
+	pid_t joiner; /* of a backup that was extracted by hand; or 0 */
+	char joined_at[DIR_PATH_MAX];
 	int lock; /* of a branch */
 };
 
@@ -83,12 +86,24 @@ static int open_directory(struct source *s, const char *directory, const char *u
 	return vt_unitconf_parse(&s->conf, unit, text, path, fail);
 }
 
-static int open_given(struct source *s, const char *from, struct vt_fail *fail)
+static int open_whole(struct source *s, const char *directory, const char *at, struct vt_fail *fail)
+{
+	if (!join_is_needed(directory))
+		return open_directory(s, directory, s->job->subject, fail);
+	g_strlcpy(s->joined_at, at, sizeof s->joined_at);
+	mkdir(at, 0700);
+	s->joiner = join_open(directory, at, fail);
+	if (s->joiner < 0)
+		return s->joiner;
+	return open_directory(s, at, s->job->subject, fail);
+}
+
+static int open_given(struct source *s, const char *from, const char *at, struct vt_fail *fail)
 {
 	char real[PATH_MAX], definition[2 * PATH_MAX];
 	if (!realpath(from, real))
 		return vt_fail(fail, -errno, "%s: %s", from, strerror(errno));
-	if (open_directory(s, real, s->job->subject, fail) < 0)
+	if (open_whole(s, real, at, fail) < 0)
 		return fail->code;
 	if (vt_path_within(real, s->conf.directory) || vt_path_within(real, s->conf.store))
 		return vt_fail(fail, -EBUSY,
@@ -113,7 +128,7 @@ static int open_backup(struct source *s, const char *point_name, const char *at,
 	if (backup_conf_load(&r.conf, VT_BACKUP_CONF, fail) < 0 ||
 	    backup_find(&r, s->job->subject, point_name, &point, fail) < 0)
 		return fail->code;
-	s->has_mount = backup_mount(&s->mount, &r, &point, at, false, fail) == 0;
+	s->has_mount = backup_mount(&s->mount, &r, &point, at, fail) == 0;
 	/* The result for a deleted VM would be shown for the next VM that gets its name. */
 	s->counts = point.own && !point_name && backup_vm_of(s->job->subject).uuid[0];
 	strftime(s->name, sizeof s->name, "the backup of %F %R UTC", gmtime(&point.moment));
@@ -169,7 +184,7 @@ static int open_source(struct source *s, const struct drill_options *w, struct v
 	if (w->backup)
 		return open_backup(s, w->point, at, fail);
 	if (w->from)
-		return open_given(s, w->from, fail);
+		return open_given(s, w->from, at, fail);
 	if (w->branch)
 		return open_branch(s, w->branch, fail);
 	if (w->side)
@@ -192,6 +207,8 @@ static void close_source(struct source *s, struct drill *d)
 		close(d->end_fd);
 	if (s->has_mount)
 		backup_unmount(&s->mount);
+	if (s->joiner > 0)
+		join_close(s->joiner, s->joined_at);
 	if (s->lock > 0)
 		close(s->lock);
 }

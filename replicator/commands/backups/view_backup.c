@@ -169,7 +169,7 @@ int backup_view_open(struct backup_view *v, const char *unit, const char *point_
 	if (backup_conf_load(&v->repository.conf, VT_BACKUP_CONF, fail) < 0 ||
 	    backup_find(&v->repository, unit, point_name, &v->point, fail) < 0 ||
 	    enter_own_mounts(fail) < 0 ||
-	    backup_mount(&v->mount, &v->repository, &v->point, POINT_AT, false, fail) < 0)
+	    backup_mount(&v->mount, &v->repository, &v->point, POINT_AT, fail) < 0)
 		return fail->code;
 	v->mounted = true;
 	fprintf(stderr, "%s: showing %s\n", unit, v->point.name);

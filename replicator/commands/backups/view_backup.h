@@ -6,7 +6,7 @@
 #ifndef VMTWIN_COMMANDS_BACKUPS_VIEW_BACKUP_H
 #define VMTWIN_COMMANDS_BACKUPS_VIEW_BACKUP_H
 
-#include "backup/repository/repository.h"
+#include "backup/repository/mount.h"
 #include "base/conf/unitconf.h"
 #include "base/paths.h"
 

@@ -116,6 +116,7 @@ static enum exit_code verify(const char *unit, bool gentle, bool json)
 {
 	struct vt_kv reply;
 	struct vt_fail fail = {};
+	time_t begun = time(NULL);
 	int rc = daemon_ask("verify", unit, "gentle", gentle, ANSWER_MS, &reply, &fail);
 	if (rc != 0) {
 		enum exit_code code = ask_exit_code(rc);
@@ -128,6 +129,8 @@ static enum exit_code verify(const char *unit, bool gentle, bool json)
 		return vt_error(ask_exit_code(rc),
 				"%s: not all was compared: %s; run the command again", unit,
 				fail.text);
+	if (strcmp(daemon_word(&reply, "state"), "done") == 0)
+		verification_settle_doubt(unit, begun);
 	return report(unit, &reply, json);
 }
 

@@ -5,8 +5,25 @@
 
 #include <stdbool.h>
 
+#include "backup/segments/hashing.h"
 #include "base/data/kv.h"
 #include "commands/command.h"
+
+/* ---- verify_hashes.c: which copy has decayed, by the hashes that this host keeps for backups */
+struct verification_hashes {
+	const char *unit;
+	/* private */
+	bool is_tried, has_view, is_open;
+	struct vt_unitconf conf;
+	struct view view;
+	struct hashing hashing;
+};
+/* Says whether these bytes of this host's copy still have their hashes. Opens a view at first. */
+enum hashing_verdict verification_judge(struct verification_hashes *hashes, const char *file,
+					uint64_t start, uint64_t end);
+void verification_close_hashes(struct verification_hashes *hashes);
+/* Ends a doubt about the unit's hashes, if it is older than the verification that has `begun`. */
+void verification_settle_doubt(const char *unit, time_t begun);
 
 /* ---- verify_report.c: prints to standard output. `end` is the worker's final reply. */
 struct verification_report {
@@ -16,7 +33,9 @@ struct verification_report {
 		bool unread;   /* this host can't read something */
 		bool repaired; /* some content was repaired */
 		bool names;    /* names or attributes differ */
+		bool decayed;  /* this host's bytes have changed without a write */
 	} seen;
+	struct verification_hashes hashes;
 };
 /* Initialises the report, and prints its summary line or, with `json`, adds the summary to it. */
 void verification_begin(struct verification_report *report, const char *unit,

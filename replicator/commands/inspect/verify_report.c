@@ -49,7 +49,8 @@ static void add_result(struct json_object *to, const char *unit, const struct vt
 	vt_json_bool(to, "resync", vt_kv_long(end, "resync", 0));
 }
 
-static void add_difference(struct json_object *differences, const struct vt_kv *page, long i)
+static void add_difference(struct json_object *differences, const struct vt_kv *page, long i,
+			   enum hashing_verdict verdict)
 {
 	struct json_object *to = vt_json_element(differences);
 	vt_json_text(to, "file", value(page, i, "file"));
@@ -61,6 +62,9 @@ static void add_difference(struct json_object *differences, const struct vt_kv *
 	add_number(to, "aside", value(page, i, "aside"));
 	add_text(to, "error", value(page, i, "error"));
 	vt_json_bool(to, "repaired", value(page, i, "repaired")[0] == '1');
+	if (verdict != HASHING_UNKNOWN)
+		add_text(to, "decayed",
+			 daemon_word(page, verdict == HASHING_STRAYED ? "host" : "peer"));
 }
 
 /* ---- text ---- */
@@ -126,6 +130,17 @@ static void print_difference(const struct vt_kv *page, long i)
 	print_repair_outcome(page, i);
 }
 
+static void print_verdict(const struct vt_kv *page, enum hashing_verdict verdict)
+{
+	const char *host = daemon_word(page, "host");
+	if (verdict == HASHING_STRAYED)
+		printf("    the copy on %s has decayed: it has changed there without a write\n",
+		       host);
+	else if (verdict == HASHING_INTACT)
+		printf("    the copy on %s has probably decayed: that on %s still has its hash\n",
+		       daemon_word(page, "peer"), host);
+}
+
 static void print_kept(const char *unit, const char *what, const char *dir, const char *host)
 {
 	if (dir[0])
@@ -134,17 +149,18 @@ static void print_kept(const char *unit, const char *what, const char *dir, cons
 		       what, dir, host, unit, strrchr(dir, '/') ? strrchr(dir, '/') + 1 : dir);
 }
 
-static void print_replaced(const char *unit, const struct vt_kv *end)
+static void print_replaced(const char *unit, const struct vt_kv *end, bool has_decayed)
 {
 	const char *dir = daemon_word(end, "kept-in"), *host = daemon_word(end, "host");
 	const char *name = strrchr(dir, '/');
 	bool on_both = vt_kv_long(end, "kept-on-both", 0);
 	print_kept(unit, "The replaced bytes are", dir, on_both ? "both hosts" : host);
 	if (name)
-		printf("If the copy on %s was the wrong one, take the repair back: `vmtwin stop "
-		       "%s`, then "
+		printf("%s copy on %s was the wrong one, %s the repair back: `vmtwin stop %s`, "
+		       "then "
 		       "`vmtwin verify %s --undo %s`.\n",
-		       host, unit, unit, name + 1);
+		       has_decayed ? "The" : "If the", host, has_decayed ? "so take" : "take", unit,
+		       unit, name + 1);
 }
 
 /* Prints why the other host cannot take over now. Returns false if its state is unchanged. */
@@ -180,7 +196,7 @@ static void print_next_steps(const char *unit, const struct vt_kv *end,
 		printf("Where content differed, %s received the bytes of %s, because the VM reads "
 		       "those.\n",
 		       peer, host);
-	print_replaced(unit, end);
+	print_replaced(unit, end, seen->decayed);
 	print_kept(unit, "The files that were set aside are", daemon_word(end, "aside-in"), peer);
 	if (print_peer_state(end)) {
 		if (seen->unread)
@@ -225,7 +241,7 @@ static void note_kind(struct verification_seen *seen, const struct vt_kv *page, 
 void verification_begin(struct verification_report *report, const char *unit,
 			const struct vt_kv *end, bool json)
 {
-	*report = (struct verification_report){.json = NULL};
+	*report = (struct verification_report){.hashes.unit = unit};
 	if (!json) {
 		print_result(unit, end);
 		return;
@@ -237,15 +253,24 @@ void verification_begin(struct verification_report *report, const char *unit,
 
 void verification_difference(struct verification_report *report, const struct vt_kv *page, long i)
 {
+	enum hashing_verdict verdict = HASHING_UNKNOWN;
+	if (strcmp(value(page, i, "kind"), "content") == 0)
+		verdict = verification_judge(&report->hashes, value(page, i, "file"),
+					     strtoull(value(page, i, "from"), NULL, 10),
+					     strtoull(value(page, i, "to"), NULL, 10));
+	report->seen.decayed |= verdict == HASHING_STRAYED;
 	note_kind(&report->seen, page, i);
-	if (report->json)
-		add_difference(report->differences, page, i);
-	else
-		print_difference(page, i);
+	if (report->json) {
+		add_difference(report->differences, page, i, verdict);
+		return;
+	}
+	print_difference(page, i);
+	print_verdict(page, verdict);
 }
 
 void verification_end(struct verification_report *report, const char *unit, const struct vt_kv *end)
 {
+	verification_close_hashes(&report->hashes);
 	if (report->json)
 		vt_json_end(report->json, stdout);
 	else

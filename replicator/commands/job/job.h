@@ -260,8 +260,9 @@ void job_print_bmc_only_note(const char *unit);
 
 /* The progress display of a copy: a bar on a terminal, and otherwise a line for each tenth. */
 struct job_bar {
-	bool shown; /* a bar is on the terminal now */
-	long tenth; /* the tenth that was printed last, plus 1 */
+	const char *doing; /* NULL: "copying" */
+	bool shown;	   /* a bar is on the terminal now */
+	long tenth;	   /* the tenth that was printed last, plus 1 */
 };
 /* Prints or updates the progress `now` on standard output, with `subject` as its prefix. */
 void job_bar_show(struct job_bar *bar, const char *subject, const struct vt_progress *now);
@@ -301,6 +302,8 @@ bool job_is_relayed(void);
 enum exit_code job_relay(struct job *job, const char *host, const char *const words[]);
 /* Does the same for a whole job, to which it passes Ctrl-C on. */
 enum exit_code job_relay_job(struct job *job, const char *host, const char *const words[]);
+/* Starts it there if that host can be asked, and neither waits for it nor reports anything. */
+void job_relay_and_forget(struct job *job, const char *host, const char *const words[]);
 /* The state of a relayed command, for callers that do other work while it runs. */
 struct job_relay {
 	struct errand_group group; /* until job_relay_follow() has returned false */

@@ -3,6 +3,7 @@
  * Runs a command on the other host, and prints its output here. commands/errands/relay.h is the
  * receiving side.
  */
+#include <glib.h>
 #include <inttypes.h>
 #include <poll.h>
 #include <signal.h>
@@ -32,6 +33,12 @@ static enum exit_code start_on(struct job *job, const char *host, const char *co
 			return job_fail(job, "an argument is too long, or has several lines");
 	}
 	return job_errand(job, ERRAND(host, "begin", "", .text = text));
+}
+
+void job_relay_and_forget(struct job *job, const char *host, const char *const words[])
+{
+	g_autofree char *text = g_strjoinv("\n", (char **)words);
+	job_try_errand(job, ERRAND(host, "begin", "", .text = text));
 }
 
 enum exit_code job_relay_begin(struct job *job, struct job_relay *r, const char *host,

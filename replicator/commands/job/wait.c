@@ -89,7 +89,7 @@ void job_bar_show(struct job_bar *bar, const char *subject, const struct vt_prog
 	else if (!detached_show_progress(line) && isatty(STDOUT_FILENO) == 1)
 		progress_line_draw(stdout, &bar->shown, "%s", line);
 	else if (tenth != bar->tenth)
-		printf("%s: copying, %s\n", subject, words);
+		printf("%s: %s, %s\n", subject, bar->doing ? bar->doing : "copying", words);
 	bar->tenth = tenth;
 	fflush(stdout);
 }

@@ -33,6 +33,7 @@ static bool round_is_overdue(const struct alarm_site *site, const struct status_
 	for (const struct status_unit *u = site->list->unit;
 	     u < site->list->unit + site->list->count; u++)
 		if (status_backup_is_overdue(backups_of(u), site->now) &&
+		    backups_of(u)->max_age_s == b->max_age_s &&
 		    llabs(status_backup_awaited_since(b) -
 			  status_backup_awaited_since(backups_of(u))) <= b->max_age_s / ROUND_PARTS)
 			return true;
@@ -69,8 +70,28 @@ enum alarm_answer alarm_backup_missing(struct alarm_case *c)
 		alarm_append_text(&c->event, " The last attempt, on %s, has failed: %s.",
 				  failed->host, failed->text);
 	else
-		alarm_append_text(&c->event, " No later attempt has ended. Check "
-					     "vmtwin-backup.timer and backup.conf on both hosts.");
+		alarm_append_text(&c->event,
+				  " No later attempt has ended. Check vmtwin-backup%s.timer and "
+				  "backup.conf on both hosts.",
+				  b->every_s ? "-frequent" : "");
+	return ALARM_YES;
+}
+
+enum alarm_answer alarm_hashes_in_doubt(struct alarm_case *c)
+{
+	const struct status_backups *b = backups_of(c->unit);
+	const struct vt_outcome *doubt = status_outcome(b, VT_DOUBT);
+	if (!doubt) {
+		alarm_append_text(&c->event, "Both copies of %s have been compared.",
+				  c->unit->name);
+		return b->last[VT_VERIFIED].time ? ALARM_NO : ALARM_UNKNOWN;
+	}
+	c->delay = ALARM_QUICK;
+	VT_SHELL_TO(c->event.command, sizeof c->event.command, "vmtwin", "verify", b->unit);
+	alarm_append_text(&c->event,
+			  "The hashes of %s show that %s.%s Check the disks and the memory.",
+			  b->unit, doubt->text,
+			  doubt->until ? " Some of its backups are now listed as doubtful." : "");
 	return ALARM_YES;
 }
 

@@ -516,6 +516,7 @@ enum alarm_answer alarm_evaluate_cause(enum alarm_cause cause, struct alarm_case
 	    [ALARM_NOT_READY] = not_ready,
 	    [ALARM_BACKUP] = alarm_backup_missing,
 	    [ALARM_DRILL] = alarm_drill_failed,
+	    [ALARM_DOUBT] = alarm_hashes_in_doubt,
 	    [ALARM_DIRTY] = dirty,
 	    [ALARM_JOB] = job_is_half_done,
 	    [ALARM_FENCING] = fencing,

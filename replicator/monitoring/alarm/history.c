@@ -20,6 +20,7 @@ const struct alarm_cause_names alarm_cause[ALARM_CAUSES] = {
     [ALARM_NOT_READY] = {"not-ready", "not ready"},
     [ALARM_BACKUP] = {"backup", "no recent backup"},
     [ALARM_DRILL] = {"drill", "drill failed"},
+    [ALARM_DOUBT] = {"doubt", "data has changed without a write"},
     [ALARM_DIRTY] = {"dirty", "an image needs a repair"},
     [ALARM_JOB] = {"job", "a job is half done"},
     [ALARM_FENCING] = {"fencing", "fencing or witness"},
@@ -170,7 +171,8 @@ bool alarm_is_of_site(enum alarm_cause cause)
 
 bool alarm_is_new(enum alarm_cause cause)
 {
-	return cause == ALARM_DIRTY || cause == ALARM_JOB || cause == ALARM_SETTINGS;
+	return cause == ALARM_DOUBT || cause == ALARM_DIRTY || cause == ALARM_JOB ||
+	       cause == ALARM_SETTINGS;
 }
 
 uint64_t alarm_digest(const struct alarm_history *h, bool without_new)

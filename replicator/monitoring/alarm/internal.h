@@ -74,6 +74,8 @@ bool alarm_disabled(const struct alarm_site *site, const struct status_unit *uni
 enum alarm_answer alarm_repository_problem(struct alarm_case *c);
 /* Returns whether the unit lacks a recent good backup. */
 enum alarm_answer alarm_backup_missing(struct alarm_case *c);
+/* Returns whether the unit's hashes were wrong, and no verification has followed. */
+enum alarm_answer alarm_hashes_in_doubt(struct alarm_case *c);
 /* Returns whether the unit's last drill has failed, if drills are scheduled. */
 enum alarm_answer alarm_drill_failed(struct alarm_case *c);
 

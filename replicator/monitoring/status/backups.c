@@ -7,6 +7,7 @@
 #include <time.h>
 
 #include "base/text/json_read.h"
+#include "base/text/shell.h"
 #include "base/text/text.h"
 #include "monitoring/status/site.h"
 
@@ -31,6 +32,7 @@ void status_backups_add(struct status_backups *b, const struct status_backups *o
 		b->max_age_s = b->since ? MIN(b->max_age_s, other->max_age_s) : other->max_age_s;
 		b->since = b->since ? MIN(b->since, other->since) : other->since;
 	}
+	b->every_s = b->every_s ? b->every_s : other->every_s;
 	b->drills = b->drills || other->drills;
 	for (enum vt_outcome_kind k = 0; k < VT_OUTCOMES; k++)
 		if (other->last[k].order > b->last[k].order)
@@ -92,6 +94,8 @@ void status_backups_put(const struct status_backups *b, int64_t now, struct json
 	if (b->since) {
 		vt_json_number(to, "configured_since", (uint64_t)b->since);
 		vt_json_number(to, "max_age_s", (uint64_t)b->max_age_s);
+		if (b->every_s)
+			vt_json_number(to, "every_s", (uint64_t)b->every_s);
 		vt_json_bool(to, "overdue", status_backup_is_overdue(b, now));
 		vt_json_bool(to, "repository_alarm", status_repository_problem(b) != NULL);
 	}
@@ -127,6 +131,7 @@ void status_backups_take(struct status_backups *b, const char *unit, const struc
 {
 	*b = (struct status_backups){.since = vt_json_get_number(from, "configured_since"),
 				     .max_age_s = vt_json_get_number(from, "max_age_s"),
+				     .every_s = vt_json_get_number(from, "every_s"),
 				     .drills = vt_json_get_bool(from, "drills_scheduled")};
 	vt_text_line(b->unit, sizeof b->unit, unit);
 	for (enum vt_outcome_kind k = 0; k < VT_OUTCOMES; k++)
@@ -176,7 +181,20 @@ static void print_backup(FILE *out, const struct status_backups *b, int64_t now)
 	} else {
 		fputs(damaged ? "DAMAGED, no good one is left" : "no good one yet", out);
 	}
+	if (b->every_s)
+		fprintf(out, "; one is due every %lld min", (long long)b->every_s / 60);
 	end_line(out, failed, now);
+}
+
+static void print_doubt(FILE *out, const struct status_backups *b, int64_t now)
+{
+	const struct vt_outcome *doubt = status_outcome(b, VT_DOUBT);
+	if (!doubt)
+		return;
+	fprintf(out, "hashes of %s: IN DOUBT since ", b->unit);
+	print_time(out, doubt->time, now);
+	fprintf(out, ": %s; run `%s` on the VM's host\n", doubt->text,
+		VT_SHELL("vmtwin", "verify", b->unit));
 }
 
 void status_repository_print(FILE *out, const struct status_backups *b, int64_t now)
@@ -222,6 +240,7 @@ void status_backups_print(FILE *out, const struct status_backups *b, int64_t now
 {
 	char words[VT_PROGRESS_TEXT];
 	print_backup(out, b, now);
+	print_doubt(out, b, now);
 	print_drill(out, b, now);
 	for (enum vt_task t = 0; t < VT_TASKS; t++) {
 		const struct status_task *task = &b->task[t];

@@ -10,6 +10,7 @@ struct status_backups {
 	char unit[VT_UNIT_NAME_MAX + 1];
 	int64_t since;	   /* when backups were configured; 0: they are not */
 	int64_t max_age_s; /* a good backup is expected this often */
+	int64_t every_s;   /* between frequent backups; 0: it gets none */
 	bool drills;	   /* a timer runs them */
 	struct vt_outcome last[VT_OUTCOMES];
 	struct status_task {
@@ -57,7 +58,8 @@ void status_backups_put(const struct status_backups *b, int64_t now, struct json
 /* Fills b, for that unit, from the JSON that status_backups_put() has made. */
 void status_backups_take(struct status_backups *b, const char *unit,
 			 const struct json_object *from);
-/* Prints a line about backups, one about the drill and one for each task, if there are any. */
+/* Prints a line each about backups, a doubt and the drill, and one for each task, if there are any.
+ */
 void status_backups_print(FILE *out, const struct status_backups *b, int64_t now);
 /* Prints a line about the repository, if reading it back has been attempted. */
 void status_repository_print(FILE *out, const struct status_backups *b, int64_t now);

@@ -62,7 +62,8 @@ static void refresh_own(struct watch *w)
 		status_backups_load(b, unit, own->host);
 		b->since = vt_outcome_awaited(unit, rc == 0 ? !backup_conf_skips(&conf, unit)
 							    : rc != -ENOENT);
-		b->max_age_s = rc == 0 ? conf.alarm_after_s : MAX_AGE_S;
+		b->max_age_s = rc == 0 ? backup_conf_max_age_s(&conf, unit) : MAX_AGE_S;
+		b->every_s = rc == 0 ? backup_conf_every_s(&conf, unit) : 0;
 		b->drills = drills;
 		record_restore(w, unit);
 		own->backups += status_backups_exist(b);
@@ -86,11 +87,11 @@ static void keep(struct watch *w, const struct status_backups *own,
 
 static uint64_t sign(const struct status_backups *b, uint64_t seed)
 {
-	int64_t facts[2 + VT_OUTCOMES + VT_TASKS] = {b->since, b->drills};
+	int64_t facts[3 + VT_OUTCOMES + VT_TASKS] = {b->since, b->every_s, b->drills};
 	for (enum vt_outcome_kind k = 0; k < VT_OUTCOMES; k++)
-		facts[2 + k] = b->last[k].order;
+		facts[3 + k] = b->last[k].order;
 	for (enum vt_task t = 0; t < VT_TASKS; t++)
-		facts[2 + VT_OUTCOMES + t] = b->task[t].host[0] != 0;
+		facts[3 + VT_OUTCOMES + t] = b->task[t].host[0] != 0;
 	return XXH3_64bits_withSeed(facts, sizeof facts, seed);
 }
 

@@ -6,6 +6,8 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "backup/segments/join.h"
+#include "backup/segments/unpack.h"
 #include "base/data/rate.h"
 #include "base/os/dir.h"
 #include "base/os/read_file.h"
@@ -66,6 +68,12 @@ static enum exit_code inspect_directory(struct restore *r)
 				"%s has no VM's definition; --from takes a VM's files. A "
 				"repository of borg or restic is named in " VT_BACKUP_CONF,
 				r->from);
+	g_autofree char *above = g_path_get_dirname(r->from);
+	if (join_is_needed(above) && strcmp(strrchr(r->from, '/'), "/" BACKUP_FILES) == 0)
+		return job_fail(r->job,
+				"the disks of this backup are in %s/" SEGMENTS_FOLDER
+				"; give --from the directory %s",
+				above, above);
 	int rc = tree_scan_linked(&tree, r->from, &fail);
 	r->bytes = tree.bytes;
 	tree_free(&tree);
@@ -103,6 +111,7 @@ struct fetching {
 	const char *into;
 	struct vt_rate rate;
 	struct job_bar bar;
+	uint64_t due_ns;
 };
 
 static int show(void *ctx, struct vt_fail *fail)
@@ -131,23 +140,52 @@ static int show(void *ctx, struct vt_fail *fail)
 	return 0;
 }
 
-/*
- * Fetches the files, so that `into` has the layout of a backup. A directory given with --from may
- * have that layout too, or only the VM's files.
- */
+static int show_each_second(void *ctx, struct vt_fail *fail)
+{
+	struct fetching *f = ctx;
+	if (vt_boottime_ns() < f->due_ns)
+		return 0;
+	f->due_ns = vt_boottime_in_ms(1000);
+	return show(f, fail);
+}
+
+static enum exit_code copy(struct restore *r, const char *from, const char *into)
+{
+	return job_run(r->job, COPY_MS,
+		       ARGV("/bin/cp", "-RPT", "--sparse=always",
+			    "--preserve=mode,ownership,timestamps", "--", from, into));
+}
+
+/* The directory has a backup that was extracted by hand, or only the VM's files. */
+static enum exit_code get_from_directory(struct fetching *f)
+{
+	struct restore *r = f->r;
+	struct vt_fail fail = {};
+	if (access(VT_WORD("%s/" BACKUP_UNIT_FILE, r->from), F_OK) != 0 ||
+	    dir_kind(VT_WORD("%s/" BACKUP_FILES, r->from)) != DIR_FILLED)
+		return copy(r, r->from, VT_WORD("%s/" BACKUP_FILES, f->into));
+	if (!join_is_needed(r->from))
+		return copy(r, r->from, f->into);
+	VT_DIR_EACH (e, r->from)
+		if (strcmp(e.name, SEGMENTS_FOLDER) != 0 &&
+		    copy(r, VT_WORD("%s/%s", r->from, e.name), VT_WORD("%s/%s", f->into, e.name)) !=
+			EX_DONE)
+			return EX_FAILED;
+	int rc = unpack_directory(r->from, f->into, show_each_second, f, &fail);
+	job_bar_end(&f->bar);
+	if (rc < 0)
+		return job_fail(r->job, "%s cannot be restored: %s", r->from, fail.text);
+	return EX_DONE;
+}
+
+/* Fetches the files, so that `into` has the layout of a backup, with whole files. */
 static enum exit_code get(struct restore *r, const char *into)
 {
 	struct vt_fail fail = {};
 	struct fetching f = {.r = r, .into = into};
 	job_print(r->job, "fetching %s", r->backup->source);
-	if (r->from[0]) {
-		bool whole = access(VT_WORD("%s/" BACKUP_UNIT_FILE, r->from), F_OK) == 0 &&
-			     dir_kind(VT_WORD("%s/" BACKUP_FILES, r->from)) == DIR_FILLED;
-		return job_run(r->job, COPY_MS,
-			       ARGV("/bin/cp", "-RPT", "--sparse=always",
-				    "--preserve=mode,ownership,timestamps", "--", r->from,
-				    whole ? into : VT_WORD("%s/" BACKUP_FILES, into)));
-	}
+	if (r->from[0])
+		return get_from_directory(&f);
 	r->backups.tick = &(struct backup_tick){show, &f};
 	struct errand_group reader = {.cpg = NULL};
 	claim_mark_reader(&reader, VT_WORD("the restore of %s", r->unit));

@@ -1,0 +1,180 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* Keeps this host's hashes of a unit current, and records what they show to be in doubt. */
+#include <errno.h>
+#include <inttypes.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "base/os/lock.h"
+#include "base/report/run_file.h"
+#include "base/text/text.h"
+#include "commands/backups/backup.h"
+
+/* The engines know a file by its full path, so a unit's stage is the same on both hosts. */
+#define STAGES VT_RUN_DIR "/backup"
+#define ATTEMPT ".hashed"
+#define SHOW_MS 1000
+/* A frequent backup spends at most this part of its interval on the night's share. */
+#define SHARE_PARTS 5
+
+int backup_stage_enter(struct backup *b, const char *unit)
+{
+	const char *stage = VT_WORD(STAGES "/%s", unit);
+	snprintf(b->source, sizeof b->source, STAGES "/%s/source", unit);
+	snprintf(b->split_at, sizeof b->split_at, STAGES "/%s/point", unit);
+	mkdir(STAGES, 0700);
+	mkdir(stage, 0700);
+	mkdir(b->source, 0700);
+	b->stage_lock = vt_try_lock_file(VT_WORD("%s/lock", stage));
+	if (b->stage_lock < 0)
+		return b->stage_lock;
+	unlink(VT_WORD("%s/" BACKUP_SECRETS, b->source)); /* of a backup that was killed */
+	return 0;
+}
+
+void backup_stage_leave(struct backup *b)
+{
+	close(b->stage_lock);
+}
+
+time_t backup_last_attempt(const char *unit)
+{
+	struct vt_kv kv;
+	vt_run_file_load(&kv, unit, ATTEMPT);
+	return vt_kv_long(&kv, "time", 0);
+}
+
+void backup_note_attempt(const char *unit)
+{
+	struct vt_kv kv;
+	vt_kv_init(&kv);
+	vt_kv_add(&kv, "time", "%lld", (long long)time(NULL));
+	vt_run_file_save(&kv, unit, ATTEMPT);
+}
+
+/* ---- doubts ---------------------------------------------------------------------------------- */
+
+/* A doubt that no backup has followed is not in the repository yet, so the new one takes it over.
+ */
+void backup_record_doubt(struct backup *b, const char *unit, struct vt_outcome doubt)
+{
+	struct vt_outcome last;
+	if (vt_outcome_load(unit, VT_DOUBT, &last) && last.until &&
+	    backup_last_good(unit) < last.time) {
+		doubt.since = doubt.until ? MIN(doubt.since, last.since) : last.since;
+		doubt.until = MAX(doubt.until, last.until);
+	}
+	job_bar_end(&b->bar);
+	printf("%s: %s. Run `%s` on the VM's host, and see \"Doubtful backups\" in " BACKUP_GUIDE
+	       "\n",
+	       unit, doubt.text, VT_SHELL("vmtwin", "verify", unit));
+	backup_record(b, unit, VT_DOUBT, doubt);
+}
+
+/* Any earlier backup may have that segment. */
+void backup_record_misnamed(struct backup *b, const char *unit, const char *why)
+{
+	struct vt_outcome doubt = {.time = time(NULL), .until = time(NULL)};
+	g_strlcpy(doubt.text, why, sizeof doubt.text);
+	backup_record_doubt(b, unit, doubt);
+}
+
+/* Only the backups that this host has made since are affected. */
+static void record_strays(struct backup *b, const char *unit)
+{
+	struct hashing *h = &b->hashing;
+	struct vt_outcome doubt = {.time = h->view->moment};
+	if (h->table->saved > h->strays.since) {
+		doubt.since = h->strays.since;
+		doubt.until = h->table->saved;
+	}
+	vt_text_line(doubt.text, sizeof doubt.text,
+		     VT_WORD("the copy on %s has changed without a write, in %" PRIu64
+			     " %s of 4 MiB, such as offset %" PRIu64 " of %.200s",
+			     b->job.self, h->strays.count,
+			     h->strays.count == 1 ? "segment" : "segments", h->strays.offset,
+			     h->strays.path));
+	backup_record_doubt(b, unit, doubt);
+	h->table->doubt = doubt.time;
+}
+
+/* ---- hashing --------------------------------------------------------------------------------- */
+
+static int on_progress(const struct hashing *h, struct vt_fail *fail)
+{
+	struct backup *b = h->ctx;
+	if (vt_boottime_ns() - b->shown_ns < SHOW_MS * VT_NS_PER_MS)
+		return 0;
+	backup_show_progress(b, h->done * STORE_SEGMENT, h->due * STORE_SEGMENT);
+	return backup_check_may_continue(b, true, fail);
+}
+
+int backup_hash_view(struct backup *b, const struct vt_unitconf *unit, bool saves,
+		     struct vt_fail *fail)
+{
+	const struct backup_conf *conf = &b->repository.conf;
+	struct hashing *h = &b->hashing;
+	struct vt_outcome doubt;
+	vt_outcome_load(unit->name, VT_DOUBT, &doubt);
+	*h = (struct hashing){.view = &b->view,
+			      .store = unit->store,
+			      .night_began = backup_night_began(conf, b->view.moment),
+			      .doubt = doubt.time,
+			      .reads_all = b->rereads,
+			      .on_progress = saves ? on_progress : NULL,
+			      .ctx = b};
+	if (b->frequent)
+		h->share_ms = backup_conf_every_s(conf, unit->name) * UINT64_C(1000) / SHARE_PARTS;
+	backup_note_attempt(unit->name);
+	backup_begin_progress(b, "hashing");
+	if (hashing_open(h, fail) < 0 || hashing_run(h, fail) < 0)
+		return fail->code;
+	if (h->strays.count > 0)
+		record_strays(b, unit->name);
+	if (saves)
+		h->table->saved = b->view.moment;
+	int rc = hashing_store(h);
+	if (rc < 0)
+		job_print(&b->job,
+			  "the next backup will read more: cannot write %s/" HASHES_FILE ": %s",
+			  unit->store, strerror(-rc));
+	return 0;
+}
+
+static int view_and_hash(struct backup *b, const struct vt_unitconf *unit, struct vt_fail *fail)
+{
+	struct vt_fail ended = {};
+	const struct view_options options = {.unit = unit,
+					     .directory = VT_WORD("%s/" BACKUP_FILES, b->source),
+					     .bytes_per_s = (uint64_t)b->repository.conf.rate_mib
+							    << 20,
+					     .hashes = true};
+	if (view_open(&b->view, &options, fail) < 0)
+		return fail->code;
+	int rc = backup_hash_view(b, unit, false, fail);
+	hashing_close(&b->hashing);
+	if (view_close(&b->view, &ended) < 0)
+		return vt_fail(fail, ended.code, "%s", ended.text);
+	return rc;
+}
+
+/* One unit at a time, because this host runs the VMs, and each view takes half of the disk's time.
+ */
+enum exit_code backup_hash_only(struct backup *b, const struct vt_unitconf *unit)
+{
+	struct vt_fail fail = {};
+	if (b->repository.conf.engine == BACKUP_COMMAND || backup_stage_enter(b, unit->name) < 0)
+		return EX_DONE;
+	b->rereads = false;
+	int lock = vt_try_lock_file(STAGES "/.hashing");
+	if (lock >= 0) {
+		view_and_hash(b, unit, &fail);
+		close(lock);
+	}
+	backup_stage_leave(b);
+	if (fail.code)
+		return vt_error(EX_FAILED, "%s: the copy on %s was not hashed: %s", unit->name,
+				b->job.self, fail.text);
+	return EX_DONE;
+}

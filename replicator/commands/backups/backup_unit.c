@@ -1,0 +1,245 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* One unit's turn on this host: its backup, a second attempt, the record of it, and pruning. */
+#include <errno.h>
+#include <poll.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "base/report/task.h"
+#include "commands/backups/backup.h"
+
+static void record(struct backup *b, enum vt_outcome_kind kind, time_t when, const char *why)
+{
+	struct vt_outcome o = {.time = when, .seconds = backup_took_s(b)};
+	snprintf(o.text, sizeof o.text, "%s", why);
+	backup_record(b, b->unit, kind, o);
+}
+
+static bool is_recorded(const struct backup *b)
+{
+	return backup_is_fresh(&b->repository.conf, backup_last_good(b->job.subject), time(NULL));
+}
+
+/* The record of a unit with frequent backups may be that of one of them. */
+bool backup_is_done_tonight(const struct backup *b)
+{
+	const struct backup_conf *conf = &b->repository.conf;
+	return is_recorded(b) &&
+	       (conf->engine == BACKUP_COMMAND || backup_conf_every_s(conf, b->job.subject) == 0);
+}
+
+/*
+ * Returns true if the unit has a backup of this night, other than a frequent one. The repository is
+ * searched too, because the host that made the backup may have died before it could record it. In a
+ * repository that is damaged or unchecked, that host may not have read it back either, so there it
+ * does not count.
+ */
+static bool has_fresh_point(struct backup *b)
+{
+	const struct backup_points *points = &b->repository.points;
+	const struct backup_vm vm = backup_vm_of(b->unit);
+	bool trusted = !b->reading.damage && !backup_is_unchecked(b);
+	const struct backup_point *fresh = NULL;
+	backup_identify(&b->repository, &vm);
+	for (size_t i = 0; i < points->count; i++) {
+		const struct backup_point *p = &points->point[i];
+		if (p->own && p->good && !p->frequent && trusted && backup_is_of(p, &vm) &&
+		    backup_is_fresh(&b->repository.conf, p->moment, time(NULL)))
+			fresh = p;
+	}
+	if (fresh && !is_recorded(b))
+		backup_record(b, b->unit, VT_GOOD_BACKUP, backup_outcome_of(fresh));
+	return fresh || backup_is_done_tonight(b);
+}
+
+enum exit_code backup_failed(const struct backup *b, const char *why)
+{
+	return vt_error(EX_FAILED, "%s: no backup was made: %s", b->job.subject, why);
+}
+
+/*
+ * A damaged repository is not pruned: `keep` would delete whole backups and retain damaged ones.
+ * Nor is one that is being read, since the engine would move data from under the reader.
+ */
+static bool may_prune(const struct backup *b)
+{
+	char reader[CLAIM_NAME_MAX];
+	return backup_prunes(&b->repository.conf) && b->reading.damage <= VT_DAMAGE_HEALED &&
+	       !b->repository.unopened && !b->misses_points &&
+	       claim_find(CLAIM_OF_READER, "", reader) != 1;
+}
+
+/* Tries to remove the cause of `error`. Returns true if a second attempt may succeed. */
+static bool clear_the_way(struct backup *b, int error)
+{
+	struct vt_fail fail = {};
+	if (b->frequent || (error != -EUCLEAN && error != -ENOSPC) || !backup_be_alone(b))
+		return false;
+	if (error == -EUCLEAN && b->reading.damage != VT_DAMAGE_INSIDE)
+		return backup_read_back_and_report(b, true);
+	/*
+	 * Even without pruning, the leftovers of borg's failed attempt must be freed, or they would
+	 * block the next VM.
+	 */
+	bool tidies = b->repository.conf.engine == BACKUP_BORG && !b->reading.damage;
+	if (error != -ENOSPC || !(may_prune(b) || tidies))
+		return false;
+	int units = may_prune(b) && !b->has_made_room ? b->unit_count : 0;
+	b->has_made_room = true;
+	job_print(&b->job, "the repository is full; freeing what has expired or was left over");
+	int rc = backup_make_room(&b->repository, b->units, units, &fail);
+	if (rc < 0)
+		job_print(&b->job, "nothing was freed: %s", fail.text);
+	return rc == 0 && may_prune(b);
+}
+
+static void prune(struct backup *b)
+{
+	struct vt_fail fail = {};
+	struct backup_vm vm = {.unit = b->unit};
+	memcpy(vm.uuid, b->save.point.uuid, sizeof vm.uuid);
+	if (backup_prune(&b->repository, &vm, &fail) == 0)
+		b->has_pruned = true;
+	else
+		job_print(&b->job,
+			  "old backups were not pruned: %s. If the repository is append-only, "
+			  "write 'keep = all' into " VT_BACKUP_CONF,
+			  fail.text);
+}
+
+/* This host may still be hashing the unit, as the one that did not save it until now. */
+static int await_stage(struct backup *b, struct vt_fail *fail)
+{
+	int rc;
+	while ((rc = backup_stage_enter(b, b->unit)) == -EWOULDBLOCK) {
+		if (backup_check_may_continue(b, true, fail) < 0)
+			return fail->code;
+		poll(NULL, 0, JOB_POLL_MS);
+	}
+	if (rc < 0)
+		return vt_fail(fail, rc, "cannot write to " VT_RUN_DIR ": %s", strerror(-rc));
+	return 0;
+}
+
+static int attempt(struct backup *b, const struct vt_unitconf *unit, struct vt_fail *fail)
+{
+	int rc = await_stage(b, fail);
+	if (rc < 0)
+		return rc;
+	backup_allow_company(b);
+	rc = backup_make_point(b, unit, fail);
+	backup_stage_leave(b);
+	return rc;
+}
+
+static int save(struct backup *b, const struct vt_unitconf *unit, struct vt_fail *fail)
+{
+	struct vt_fail first = {};
+	b->rereads = false;
+	int rc = attempt(b, unit, &first);
+	if (rc == -EBADMSG)
+		backup_record_misnamed(b, b->unit, first.text);
+	b->rereads = rc == -EBADMSG || rc == -EILSEQ;
+	if (rc < 0 && (b->rereads || clear_the_way(b, rc)))
+		rc = attempt(b, unit, fail);
+	else if (rc < 0)
+		*fail = first;
+	if (rc == -EUCLEAN && b->reading.damage != VT_DAMAGE_INSIDE && !b->frequent)
+		backup_record_damage(b,
+				     VT_WORD("no whole backup of %s can be made, and its older "
+					     "ones may be affected",
+					     b->unit),
+				     fail);
+	if (rc == -ENOSPC && b->reading.damage > VT_DAMAGE_HEALED)
+		vt_fail(fail, rc,
+			"the repository has no free space, and is not pruned while it is damaged; "
+			"make room on its disk, or begin a new one as \"Damage\" in " BACKUP_GUIDE
+			" describes");
+	return rc;
+}
+
+/* The timers do this on both hosts by themselves. */
+static void have_other_host_hash(struct backup *b)
+{
+	struct job *job = &b->job;
+	if (b->repository.conf.engine != BACKUP_COMMAND && job_is_online(job, job_other_node(job)))
+		job_relay_and_forget(job, job->other, ARGV("backup", "--hash", b->unit));
+}
+
+static void print_saved(const struct backup *b)
+{
+	char took[VT_DURATION_TEXT];
+	g_autofree char *read = g_format_size_full(b->read_bytes, G_FORMAT_SIZE_IEC_UNITS);
+	job_print(&b->job, "saved as %s, in %s; %s were read", b->save.point.name,
+		  vt_duration_text(backup_took_s(b), took), read);
+}
+
+/* Pruning would hold up a unit's frequent backups, so theirs is left to the night. */
+static void tidy(struct backup *b)
+{
+	bool prunes_now = b->if_due || backup_conf_every_s(&b->repository.conf, b->unit) == 0;
+	backup_call_roll(b);
+	if (prunes_now && may_prune(b) && backup_be_alone(b))
+		prune(b);
+	backup_exchange_rolls(b);
+}
+
+static enum exit_code use_turn(struct backup *b, const struct vt_unitconf *unit)
+{
+	struct vt_fail fail = {};
+	const struct backup_vm vm = backup_vm_of(b->unit);
+	int rc = backup_list_and_check_if_due(b, &fail);
+	if (rc == 0 && b->if_due && has_fresh_point(b))
+		return EX_DONE;
+	/*
+	 * The VM may have moved during the wait for the turn. That does not count as a failed
+	 * attempt.
+	 */
+	if (rc == 0 && backup_check_may_continue(b, true, &fail) < 0)
+		return backup_failed(b, fail.text);
+	if (rc == 0 && !b->if_due && !b->frequent)
+		have_other_host_hash(b);
+	if (rc == 0)
+		rc = save(b, unit, &fail);
+	/* The VM may have been deleted meanwhile, and another one may get its name. */
+	bool is_still_there = strcmp(backup_vm_of(b->unit).uuid, vm.uuid) == 0;
+	if (is_still_there && rc == 0)
+		record(b, VT_GOOD_BACKUP, b->save.point.moment, b->lack);
+	else if (is_still_there)
+		record(b, VT_FAILED_BACKUP, time(NULL), fail.text);
+	if (rc < 0)
+		return backup_failed(b, fail.text);
+	print_saved(b);
+	b->has_saved = !b->frequent;
+	if (!b->frequent)
+		tidy(b);
+	return EX_DONE;
+}
+
+enum exit_code backup_save_here(struct backup *b, const struct vt_unitconf *unit)
+{
+	struct vt_fail fail = {};
+	if (backup_take_turn_to_save(b, b->job.subject, &fail) < 0)
+		return backup_failed(b, fail.text);
+	b->task = vt_task_begin(unit->name, VT_TASK_BACKUP);
+	enum exit_code code = use_turn(b, unit);
+	if (b->task >= 0)
+		close(b->task);
+	backup_end_turn(b);
+	return code;
+}
+
+void backup_finish(struct backup *b)
+{
+	struct vt_fail fail = {};
+	bool may_have_healed = b->has_saved && b->reading.damage == VT_DAMAGE_LACKING;
+	if ((!b->has_pruned && !may_have_healed) || backup_is_interrupted())
+		return;
+	b->job.subject = b->unit;
+	int rc = backup_take_turn(b, b->unit, &fail);
+	if (rc == 0 && backup_reassess(b) && b->has_pruned && may_prune(b))
+		rc = backup_compact(&b->repository, &fail);
+	backup_end_turn(b);
+	if (rc < 0)
+		job_print(&b->job, "the space of old backups was not freed: %s", fail.text);
+}
