@@ -6,14 +6,14 @@ vmtwin-backup.conf - where and when vmtwin saves its VMs
 
 # DESCRIPTION
 
-If /etc/vmtwin/backup.conf exists, each VM is saved once a night. The hosts share this file. *vmtwin backup*, *vmtwin restore* and
+If /etc/vmtwin/backup.conf exists, each VM is saved once a night, and as often as *every* says. The hosts share this file. *vmtwin backup*, *vmtwin restore* and
 *vmtwin drill* read it each time they run. /usr/share/doc/vmtwin/docs/guide/BACKUP.md is the guide.
 
 The file must belong to root, and nobody else may write to it. If it has a password or an *environment* line, nobody else may read it
 either. Each line is _key_ = _value_, in UTF-8. Empty lines and lines starting with # are ignored. A file with an error is not used, and
 *vmtwin check* shows the line.
 
-vmtwind.service starts *vmtwin-backup.timer*, which runs *vmtwin backup --due* every hour.
+vmtwind.service starts *vmtwin-backup.timer*, which runs *vmtwin backup --due* every hour, and *vmtwin-backup-frequent.timer*.
 
 # KEYS
 
@@ -42,12 +42,18 @@ Set exactly one of the keys *borg*, *restic* and *command*, or *backups = no*.
 	_NAME_=_VALUE_: a variable for the program, such as a bucket's keys or BORG_RSH. Up to 16 lines. The program does not get the
 	environment of your shell, so a backup that works by hand also works at night.
 
+*every*
+	The time between frequent backups, in whole minutes from 5min to 12h. A time alone counts for all VMs, and _UNIT_/_TIME_ for one:
+	*30min, vm1/5min, "Windows 10"/nightly*. A number alone is minutes. *vmtwin check* reports a name that no unit or VM has. Default: nightly,
+	which means no frequent backups.
+
 *keep*
 	How many daily, weekly, monthly and yearly backups are kept, for example *7d 4w 6m 1y* or *7 days, 4 weeks*. The last backup of each such
-	day, week, month or year is kept. The backups of the last two days are always kept. *all* switches pruning off. Default: 7d 4w 6m.
+	day, week, month or year is kept. The backups of the last two days are always kept. Frequent backups do not count, and are thinned instead.
+	*all* switches pruning off. Default: 7d 4w 6m.
 
 *skip*
-	Units or VMs that get no nightly backup. They are saved only if you name them in the command. Separate them with blanks or commas: *test1,
+	Units or VMs that get no nightly or frequent backup. They are saved only if you name them in the command. Separate them with blanks or commas: *test1,
 	"Windows 10"*. They raise no alarm. Letter case matters only between names that differ in nothing else. An unknown name is ignored.
 
 *skip_disks*
@@ -75,7 +81,8 @@ Set exactly one of the keys *borg*, *restic* and *command*, or *backups = no*.
 	seconds, or a time such as 30min, from 5 seconds to a day. Default: 10min.
 
 *alarm_after_s*
-	An alarm is raised if a VM has had no good backup for this time. From 10 seconds to a year. Default: 36h.
+	An alarm is raised if a VM has had no good backup for this time. From 10 seconds to a year. Default: 36h. For a VM with frequent
+	backups it comes after three times their interval, or one hour if that is longer, unless this time is shorter still.
 
 # FILES
 

@@ -29,6 +29,7 @@ vmtwin - create and manage virtual machines that are mirrored between two hosts
 *vmtwin drill* _UNIT_ | --all [--keep | --end] [options]++
 *vmtwin shutdown* --site [--within _TIME_] [--force] [--dry-run]++
 *vmtwin backup* [_UNIT_] | --init | --check | --delete-damaged | --due | --probe++
+*vmtwin backup* --frequent [_UNIT_] | --hash _UNIT_++
 *vmtwin backup* --repair [--shared] [--yes]++
 *vmtwin backup* --list [_UNIT_] [--json]++
 *vmtwin check* [options] [_UNIT_...]++
@@ -293,7 +294,7 @@ revert or restore that has begun to replace files.
 
 	*--from* _DIR_
 		Copy the VM's files from this directory instead of the repository. The directory holds either the VM's files themselves, or a whole
-		backup: a subdirectory named files, and the file unit.conf. To restore over the existing VM, type the command on the VM's host, unless
+		backup: what borg or restic has extracted, with the file unit.conf. To restore over the existing VM, type the command on the VM's host, unless
 		_DIR_ is inside the unit's directory.
 
 	*--as* _NAME_
@@ -356,7 +357,15 @@ revert or restore that has begun to replace files.
 		Tests the repository, and prints a digest of the settings and any problems. *vmtwin check* runs this on the other host.
 
 	*--due*
-		Saves the VMs that this host is responsible for and that have no good backup from this night. The timer runs this.
+		Saves the VMs that this host is responsible for and that have no good backup from this night, apart from frequent ones. The
+		other VMs are hashed. A timer runs this.
+
+	*--frequent*
+		Makes the frequent backups that are due, as *every* in *vmtwin-backup.conf*(5) defines them. A timer runs this. With _UNIT_ it makes
+		one now or, if the other host saves that unit, hashes it.
+
+	*--hash*
+		Reads what has changed in this host's copy, and saves nothing. A backup here then need not read it after a move.
 
 # DRILLS
 
@@ -615,6 +624,8 @@ revert or restore that has begun to replace files.
 	Each difference is repaired with the data of this host's copy, because that is what the VM reads. If you suspect this host's disk, move the
 	VM first. From the first finding until the repair is durable, the other host is not green and cannot take over, also after a restart. If this
 	host is lost meanwhile, *force-primary* uses the other copy as it is.
+
+	Where the hashes of the backups show which copy has decayed, the report says so. A complete comparison ends the alarm _doubt_.
 
 	Ranges whose content differs, and ranges that the other host cannot read, are written again at once. Before that, the bytes that will be
 	replaced are saved on both hosts in _STORE_/replaced/_DATE_-_TIME_. There is one file for each range, and the file _list_ has their
