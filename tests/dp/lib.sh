@@ -176,5 +176,7 @@ cleanup() {
 . tests/dp/maps.sh
 # shellcheck source=tests/dp/log.sh
 . tests/dp/log.sh
+# shellcheck source=tests/dp/hashes.sh
+. tests/dp/hashes.sh
 # shellcheck source=tests/dp/async.sh
 . tests/dp/async.sh

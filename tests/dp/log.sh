@@ -78,13 +78,14 @@ test_log_names_what_was_written() {
 # Files of every kind change until the end comes, on either host or on both. Every other time the target answers before it writes.
 test_log_random() {
 	local SA=$WORK/host-a/data SB=$WORK/host-b/data round source=a era=1000 seed=${SEED:-1} how mix_pid M target
-	hosts && seed_store "$SA" && pair_start && pair_up && must era $era log || return
+	hosts && seed_store "$SA" && pair_start && pair_up && must era $era log && hashes_hold store || return
 	for ((round = 1; round <= ${ROUNDS:-$(short_or_long 6 8)}; round++)); do
 		M=$MA target=b
 		[ $source = a ] || M=$MB target=a
 		[ $((round % 2)) = 0 ] || must memory $target on || return
 		mix "$M" $((seed * 100 + round)) 5 &
 		mix_pid=$!
+		dd if=/dev/urandom of="$M/dense" bs=4k seek=$((round * 777 % 2048)) count=1 conv=notrunc status=none
 		let_run "$((round % 3)).$((round * 37 % 10))"
 		how=$(((round + seed) % 6))
 		case $how in
@@ -107,6 +108,7 @@ test_log_random() {
 		meet $era $source $((era + 100)) || fail "seed $seed, round $round, case $how" || return
 		era=$((era + 100))
 		settle && same_files "$SA" "$SB" || fail "seed $seed, round $round, case $how: the copies differ" || return
+		hashes_hold store || fail "seed $seed, round $round, case $how" || return
 	done
 }
 
@@ -179,7 +181,7 @@ workers_crash() { # PRIMARY SECONDARY HOW
 
 log_of_workers() {
 	local vm=a other=b how mib mix_pid t
-	workers_up || return
+	workers_up && workers_hashes_hold store || return
 	for how in kill-secondary cut-secondary kill-primary cut-primary; do
 		dd if=/dev/urandom of="$(mounted $vm)/disk" bs=4k seek=3000 count=1 conv=notrunc oflag=direct status=none || return
 		workers_crash $vm $other $how || fail "$how" || return
@@ -187,7 +189,8 @@ log_of_workers() {
 		mib=$(last_compared)
 		say "$how: compared $mib MiB"
 		[ "$mib" -ge 4 ] && [ "$mib" -le 8 ] || fail "$how: one region of 4 MiB was written" || return
-		same_stores || return
+		same_stores && workers_hashes_hold store || return
+		((written >= 1 && written <= 2)) || fail "$how: a backup would read $written of $segments segments" || return
 	done
 	for how in $(short_or_long "" "kill-secondary kill-primary") cut-secondary cut-primary; do
 		mix "$(mounted $vm)" 7 4 &
@@ -196,7 +199,7 @@ log_of_workers() {
 		workers_crash $vm $other "$how" || fail "$how under load" || return
 		wait $mix_pid 2>/dev/null
 		case $how in *primary) t=$vm vm=$other other=$t ;; esac
-		same_stores || fail "$how under load" || return
+		same_stores && workers_hashes_hold store || fail "$how under load" || return
 	done
 }
 test_log_of_workers() { log_of_workers; workers_end; }

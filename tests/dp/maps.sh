@@ -26,7 +26,7 @@ test_maps_random() {
 	build_twin && with_maps 0 || return
 	seed_store "$SA"
 	all=$(du -sB1 "$SA" | cut -f1)
-	mkdir "$SA/twin" "$WORK/plain" && pair_start && pair_up && must era 1000 || return
+	mkdir "$SA/twin" "$WORK/plain" && pair_start && pair_up && must era 1000 && hashes_hold store || return
 	for ((round = 1; round <= ${ROUNDS:-$(short_or_long 10 20)}; round++)); do
 		ops=$((1 << round % 10))
 		twin_runs $((seed * 1000 + round)) $((ops * 4)) &
@@ -38,6 +38,7 @@ test_maps_random() {
 		join $((1000 + round * 10)) && must stat a && wait $twin || fail "seed $seed, round $round" || return
 		[ "$(grep '^stat' "$WORK/out" | tail -n 1 | awk '{ print $4 }')" -lt $((all / 2)) ] && less=$((less + 1))
 		compare || fail "seed $seed, round $round: the copies differ" || return
+		hashes_hold store || fail "seed $seed, round $round" || return
 	done
 	grep -q 'event . disk\|broken' "$WORK/out" && { fail "a disk failed, or the stream broke" || return; }
 	say "$less of $((round - 1)) resyncs left most of the data out"

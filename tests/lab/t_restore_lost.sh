@@ -7,7 +7,9 @@
 
 # shellcheck source=SCRIPTDIR/lib/restore.sh
 . "$test_home/lib/restore.sh"
-readonly firmware=/usr/share/OVMF/OVMF_CODE_4M.fd first_world=$world first_lab=$lab_name
+# shellcheck source=SCRIPTDIR/lib/other_site.sh
+. "$test_home/lib/other_site.sh"
+readonly firmware=/usr/share/OVMF/OVMF_CODE_4M.fd
 [[ -e $firmware && -x /usr/bin/swtpm_setup ]] || { skip "ovmf or swtpm-tools is not installed"; exit 0; }
 declare -A point_of
 
@@ -34,18 +36,8 @@ copy_one_file() {
 	# libguestfs takes KVM wherever it can be opened, also where no guest boots with it.
 	[ "$(cat "$guest/type")" = kvm ] || export LIBGUESTFS_BACKEND_SETTINGS=force_tcg
 	BORG_PASSCOMMAND="cat $world/password" BORG_BASE_DIR=/srv/borg \
-		unshare --mount bash -ec "mount -t tmpfs srv /srv; $(block 'One file' 2); cat /srv/hostname"
+		unshare --mount bash -ec "mount -t tmpfs srv /srv; $(block 'Without vmtwin' 1); $(block 'Without vmtwin' 3); $(block 'One file' 2); cat /srv/hostname"
 }
-# Nothing but the repositories, their password and the guest's kernel comes from the first one.
-other_site() { # NAME OPTION...
-	[ "$lab_name" = "$first_lab" ] || lab down "$lab_name"
-	lab_name=$first_lab-$1 lab_dir=${lab_dir%/*}/$first_lab-$1
-	world=$lab_dir/world console=$lab_dir/world/console/vm1.log
-	[ "$(cat "$guest/type")" = kvm ] || set -- "$@" --no-kvm
-	lab up "$lab_name" --token 1000 --owner $$ "${@:2}" >/dev/null && cp -a "$first_world"/{nas,guest,password,vmtwin-*.log} "$world/" &&
-		nas_begins && prepare_tpm && : >"$console"
-}
-trap '[ "$lab_name" = "$first_lab" ] || lab down "$lab_name"' EXIT
 
 need "the guest learns to use its firmware" add_firmware_init
 need "it gets UEFI and a TPM" get_firmware
@@ -60,20 +52,16 @@ for engine in borg restic; do
 	back_up
 	point_of[$engine]=$point
 done
-on host1 cat /etc/vmtwin/backup.password >"$world/password"
+site_is_lost
 
-lab fence-mode "$lab_name" fail # it would boot the first one again
-for host in host1 host2; do
-	need "$host is destroyed" eval 'lab power-cut "$lab_name" $host && truncate -s 0 "$lab_dir/hosts/$host/disk"'
-done
-
-other_site plain || { fail "no other machine"; exit; }
+other_site plain && prepare_tpm || { fail "no other machine"; exit; }
 check "it has no vmtwin" denies on host1 bash -c 'command -v vmtwin'
 for engine in borg restic; do
 	repository=$nas/$engine point=${point_of[$engine]} reads=$(founds)
 	[ $engine = borg ] && host=host1 number=1 || host=host2 number=2
 	need "$engine: the point is fetched" type_on "$host" "$(block 'Without vmtwin' "$number")"
-	need "$engine: the VM is started" type_on "$host" "$(block 'Without vmtwin' 3)"
+	need "$engine: its disks are put together" type_on "$host" "$(block 'Without vmtwin' 3)"
+	need "$engine: the VM is started" type_on "$host" "$(block 'Without vmtwin' 4)"
 	is_restored "$engine, without vmtwin"
 	virsh_on "$host" destroy vm1
 done
@@ -84,9 +72,9 @@ else
 	skip "guestfish is not installed"
 fi
 
-other_site pair --destdir "$build/tree" || { fail "no new pair"; exit; }
+other_site pair --destdir "$build/tree" && prepare_tpm || { fail "no new pair"; exit; }
 repository=$nas/borg point=${point_of[borg]} reads=0
-need "the new pair has fencing" on host1 timeout 300 pcs-lines < <(commands "$repo/crm-config/examples/lab-fencing.pcs")
+need "the new pair has fencing" new_pair_has_fencing
 need "the VM is restored there" type_on host2 "$(block 'On a new pair' 1 | sed '1s|$| </run/world/password|')"
 is_restored "a new pair"
 check "it has its old UUID" says 0 "$(sed -n 's|.*<uuid>\(.*\)</uuid>|\1|p' "$world/guest/vm1.xml")" virsh_on host2 domuuid vm1

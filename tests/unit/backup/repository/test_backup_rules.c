@@ -225,7 +225,7 @@ static void a_renamed_vm_keeps_its_points(void **)
 	struct backup_points p =
 	    ARCHIVES(ARCHIVE("vm1-20260101", "bytes=1")
 			 ARCHIVE("vm1-20260102", "bytes=2 format=2 uuid=" UUID)
-			     ARCHIVE("db-20260103", "") ARCHIVE("web-20260104", "format=3"));
+			     ARCHIVE("db-20260103", "") ARCHIVE("web-20260104", "format=4"));
 	assert_ptr_equal(backup_pick(&p, &erp, NULL, NOW, &why), &p.point[1]);
 	assert_true(backup_had_name(&p, &erp, "vm1") && backup_had_name(&p, &erp, "erp"));
 	assert_false(backup_had_name(&p, &erp, "db"));

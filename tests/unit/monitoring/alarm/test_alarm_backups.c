@@ -140,11 +140,26 @@ static void a_reading_may_fail_for_a_night(void **)
 	told_only("could not be read back for days");
 }
 
+static void a_doubt_lasts_until_a_verification(void **)
+{
+	begin_with_backups(2);
+	record_outcome(1, VT_DOUBT, 0);
+	pass_long(2 * MINUTE);
+	told_only("changed without a write (vm2)");
+	last_has("vmtwin verify vm2");
+	a_night_of_backups();
+	nothing_told();
+	record_outcome(1, VT_VERIFIED, 0);
+	pass_long(HOUR);
+	told_only("Both copies of vm2 have been compared");
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 	    cmocka_unit_test(a_silent_timer_is_one_message),
 	    cmocka_unit_test(one_vm_never_gets_a_backup),
+	    cmocka_unit_test(a_doubt_lasts_until_a_verification),
 	    cmocka_unit_test(failed_drills_are_one_message_where_they_are_scheduled),
 	    cmocka_unit_test(damage_is_one_alarm),
 	    cmocka_unit_test(a_reading_may_fail_for_a_night),
