@@ -16,12 +16,29 @@
 #define FOR_EVER_S 1e9
 #define END_MS 3000
 
-/* It must not get the terminal's signals. Its descriptors close when its parent's do. */
+static const char *mounted_at; /* for the signal's handler */
+
+static void on_orphaned(int)
+{
+	umount2(mounted_at, MNT_DETACH | UMOUNT_NOFOLLOW); // NOLINT(bugprone-signal-handler)
+	_exit(1);
+}
+
+/* It must not get the terminal's signals, nor leave a dead mount when its parent is killed. */
+static void take_signals(const char *at)
+{
+	sigset_t others;
+	mounted_at = at;
+	signal(SIGUSR1, on_orphaned);
+	sigfillset(&others);
+	sigdelset(&others, SIGUSR1);
+	sigprocmask(SIG_SETMASK, &others, NULL);
+	prctl(PR_SET_PDEATHSIG, SIGUSR1);
+}
+
 static _Noreturn void serve(const struct serve_options *o, int parent)
 {
-	sigset_t all;
-	sigfillset(&all);
-	sigprocmask(SIG_BLOCK, &all, NULL);
+	take_signals(o->at);
 	prctl(PR_SET_NAME, o->name);
 	char *words[] = {(char[]){"vmtwin"},
 			 g_strdup_printf("-oro,noexec,subtype=%s,fsname=vmtwin", o->name)};
