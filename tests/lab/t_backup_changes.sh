@@ -6,7 +6,7 @@
 # shellcheck source=SCRIPTDIR/lib/changes.sh
 . "$test_home/lib/changes.sh"
 
-readonly data_mib=1024 places=3
+readonly data_mib=1536 places=2
 round=0
 
 one_percent_changes() {
@@ -38,6 +38,7 @@ after_a_power_cut_of() { # HOST
 	reads=$(founds)
 	[ "$host" != "$(vm_host)" ] || reads=$((reads + 1))
 	lab power-cut "$lab_name" "$host"
+	need "$what: the hosts are apart" wait_for 120 not is_mirrored
 	need "$what: the VM runs" read_back "$reads"
 	need "$what: green" becomes_green
 	backup_reads_little "$logged"
@@ -72,6 +73,14 @@ with_engine() {
 	fi
 	backup_reads_little
 
+	# The log of this pair era lists too much, such as the new image as a whole.
+	what="$engine, in a new pair era"
+	lab power-cut "$lab_name" "$(second)"
+	need "$what: the hosts are apart" wait_for 120 not is_mirrored
+	need "$what: green" becomes_green
+	need "$what: a backup" job "$(vm_host)" backup vm1
+	need "$what: the other host has hashed too" both_have_hashed
+
 	what="$engine, after a power cut of the secondary"
 	after_a_power_cut_of "$(second)"
 	what="$engine, after a power cut of the primary"
@@ -81,9 +90,5 @@ with_engine() {
 }
 
 need "a disk with $data_mib MiB" gets_disk_with $data_mib
-# The log of this pair era lists the new image as a whole.
-lab power-cut "$lab_name" "$(second)"
-need "a new pair era" wait_for 120 not is_mirrored
-need "green" becomes_green
 for engine in ${VT_PARTS:-$(short_or_long restic "restic borg")}; do with_engine; done
 check "$(verdict)" nothing_lost

@@ -50,6 +50,15 @@ a_copy_decays() {
 	need "$engine: the secondary's copy decays" store_changes "$(second)" 40 "$engine"
 	check "$engine: a verification says so" says 2 "the copy on $(second) has probably decayed" job "$(vm_host)" verify vm1
 	need "$engine: green" becomes_green
+	need "$engine: it decays in a hole, which the next backup finds" on "$(second)" dd if=/etc/hostname of="$store/data/thin" conv=notrunc,fsync,nocreat status=none
+	need "$engine: ... and saves" says 0 "without a write" job "$(second)" backup vm1
+	need "$engine: both hosts know" wait_for 60 says 0 "IN DOUBT" job "$(vm_host)" status
+	check "$engine: the verification doubts that backup" says 2 "latest backups may have the bytes" job "$(vm_host)" verify vm1
+	need "$engine: green" becomes_green
+	need "$engine: both hosts know" wait_for 60 lacks "IN DOUBT" job "$(second)" status
+	need "$engine: the advised backup" job "$(second)" backup vm1
+	need "$engine: the other host has hashed too" both_have_hashed
+	check "$engine: ... marks it" are_equal "$(doubtful)" "false true true false false"
 	need "$engine: the primary's copy decays" store_changes "$(vm_host)" 50 "$engine"
 	check "$engine: a verification says so" says 2 "\"decayed\": \"$(vm_host)\"" job "$(vm_host)" verify vm1 --json
 	printf %s "$engine" | dd of="$world/data.raw" bs=1 seek=$((50 << 20)) conv=notrunc status=none
@@ -59,13 +68,13 @@ a_copy_decays() {
 
 # What an engine with bad memory would store: its own checks pass.
 a_segment_is_misnamed() {
-	local last name copy
+	local last name forge notes
 	last=$(points | head -n 1) name=${last%-*}-$(date -u +%Y%m%dT%H%M%SZ)
-	local notes="format=3 uuid=$(virsh_on "$(vm_host)" domuuid vm1)"
-	copy="borg extract ::$last && spoil && borg create --comment '$notes' ::$name *"
-	[ "$engine" = borg ] || copy="restic restore --tag $last --target . latest && spoil && restic backup --tag $name,good,${notes/ /,} *"
+	notes="format=3 uuid=$(virsh_on "$(vm_host)" domuuid vm1)"
+	forge="borg extract ::$last && spoil && borg create --comment '$notes' ::$name *"
+	[ "$engine" = borg ] || forge="restic restore --tag $last --target . latest && spoil && restic backup --tag $name,good,${notes/ /,} *"
 	need "$engine: a segment with other bytes than its name says" by_hand "$(second)" "mkdir /srv/point && cd /srv/point &&
-		spoil() { printf x | dd of=\$(find segments -type f | head -n 1) conv=notrunc status=none; } && $copy && rm -r /srv/point"
+		spoil() { printf x | dd of=\$(find segments -type f | head -n 1) conv=notrunc status=none; } && $forge && rm -r /srv/point"
 	check "$engine: a restore refuses it" says 1 "does not have the content of its name" job "$(vm_host)" restore vm1 "$name" --yes
 	check "$engine: reading back finds it" says 1 "$name is damaged.*content of its name" job host1 backup --check
 }
@@ -74,6 +83,7 @@ cp "$build/lab-tools/clockshift.so" "$world/"
 need "alerts" alerts_begin
 need "vmtwin-watch" watch_begins
 need "a disk" gets_disk_with 64
+need "a file that is all hole" on "$(vm_host)" truncate -s 64M "$vm_dir/thin"
 for engine in ${VT_PARTS:-$(short_or_long borg "borg restic")}; do
 	use_engine "$engine"
 	configure "$engine = $repository" "keep = all"

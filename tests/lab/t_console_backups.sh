@@ -31,6 +31,20 @@ back_up() {
 	configure "borg = $repository"
 }
 
+frequent_ones() {
+	local i
+	configure "borg = $repository" "every = 5min"
+	need "a file with a hole" on "$(vm_host)" truncate -s 64M "$vm_dir/thin"
+	for i in 1 2 3 4 5 6 7; do need "frequent backup $i" on "$(second)" vmtwin backup --frequent vm1; done
+	check "the page says how often, and lists the newest" eval 'page sees dd "every 5 min" && page sees .note "older frequent backups: 1"'
+	need "data changes without a write" on "$(second)" dd if=/etc/hostname of="$store/data/thin" conv=notrunc,fsync status=none
+	need "the next backup" on "$(second)" vmtwin backup --frequent vm1
+	check "the page shows the doubt" page sees dd "In doubt.*changed without a write"
+	looks_well backups-frequent
+	need "the file is gone, and the copies are compared" eval 'on "$(vm_host)" rm "$vm_dir/thin" && on "$(vm_host)" vmtwin verify vm1'
+	configure "borg = $repository"
+}
+
 drills() {
 	need "the guest gets an agent and a screen" gets_agent_and_screen
 	check "drill" clicks "Drill: vm1" "vmtwin drill vm1"
@@ -73,4 +87,4 @@ only_looking() {
 need "vmtwin-watch" watch_begins
 browser_start
 visit "$(vm_host)"
-for part in ${VT_PARTS:-without_backups back_up drills restores troubles only_looking}; do "$part"; done
+for part in ${VT_PARTS:-without_backups back_up frequent_ones drills restores troubles only_looking}; do "$part"; done

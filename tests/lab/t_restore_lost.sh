@@ -54,7 +54,8 @@ for engine in borg restic; do
 done
 site_is_lost
 
-other_site plain && prepare_tpm || { fail "no other machine"; exit; }
+other_site plain || { fail "no other machine"; exit; }
+need "it can have a TPM" prepare_tpm
 check "it has no vmtwin" denies on host1 bash -c 'command -v vmtwin'
 for engine in borg restic; do
 	repository=$nas/$engine point=${point_of[$engine]} reads=$(founds)
@@ -72,7 +73,8 @@ else
 	skip "guestfish is not installed"
 fi
 
-other_site pair --destdir "$build/tree" && prepare_tpm || { fail "no new pair"; exit; }
+other_site pair --destdir "$build/tree" || { fail "no new pair"; exit; }
+need "it can have a TPM" prepare_tpm
 repository=$nas/borg point=${point_of[borg]} reads=0
 need "the new pair has fencing" new_pair_has_fencing
 need "the VM is restored there" type_on host2 "$(block 'On a new pair' 1 | sed '1s|$| </run/world/password|')"

@@ -67,6 +67,11 @@ for host in host1 host2; do check "$host: check finds no error" on $host vmtwin 
 need "the pair forgets that it has a backup" forgets
 type_lines host1 "$(setup_lines | head -n 1 | sed 's|--borg .*|--restic sftp:host3:vms|')"
 night restic
+need "a backup every 5 minutes" host host1 'echo "every = 5min" >>/etc/vmtwin/backup.conf'
+check "its timer makes one by itself" wait_for 400 says 0 "saved as" on "$(second)" journalctl -u vmtwin-backup-frequent --no-pager
+check "... which is listed" says 0 "frequent$" job host1 backup --list
+check "... and its idle runs leave no lines" lacks 'Starting|Finished' on "$(second)" journalctl -u vmtwin-backup-frequent --no-pager
+need "nightly ones again" host host1 'sed -i /^every/d /etc/vmtwin/backup.conf'
 
 need "the pair forgets that one too" forgets
 check "a missing key is named" init_fails ssh://ops@host3/./repository 'root on host1 cannot log in as ops@host3.*ssh-copy-id ops@host3'

@@ -20,7 +20,8 @@
  * next outcome ends it (VT_OUTCOMES: none). VT_DAMAGED_BACKUP says that the last good backup cannot
  * be restored, nor any other; it has a text if the cause is not damage. A read-back concerns the
  * repository, so all units have the same one. So does a roll call, which has a text while backups
- * are missing. VT_DOUBT says that hashes of the unit were found to be wrong.
+ * are missing. VT_NIGHTLY_BACKUP is the last good one that was not frequent, and counts only
+ * beside frequent ones. VT_DOUBT says that hashes of the unit were found to be wrong.
  */
 #define VT_OUTCOME_TABLE(ROW)                                                          \
 	ROW(VT_GOOD_BACKUP, "backup", "good", VT_DAMAGED_BACKUP)                       \
@@ -30,6 +31,7 @@
 	ROW(VT_READ_BACK, "read_back", "read_back", VT_OUTCOMES)                       \
 	ROW(VT_FAILED_READ_BACK, "failed_read_back", "failed_read_back", VT_READ_BACK) \
 	ROW(VT_ROLL_CALL, "roll_call", "roll_call", VT_OUTCOMES)                       \
+	ROW(VT_NIGHTLY_BACKUP, "nightly_backup", "nightly", VT_OUTCOMES)               \
 	ROW(VT_DOUBT, "doubt", "doubt", VT_VERIFIED)                                   \
 	ROW(VT_VERIFIED, "verified", "verified", VT_DOUBT)
 

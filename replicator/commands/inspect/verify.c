@@ -14,6 +14,7 @@
 #include "base/paths.h"
 #include "base/report/state.h"
 #include "base/report/states.h"
+#include "base/text/shell.h"
 #include "commands/job/ask.h"
 #include "commands/inspect/verify.h"
 #include "commands/job/work.h"
@@ -81,7 +82,7 @@ static int wait_for_end(const char *unit, struct vt_kv *reply, struct vt_fail *f
 
 /* ---- the report ---- */
 
-static enum exit_code report(const char *unit, const struct vt_kv *end, bool json)
+static enum exit_code report(const char *unit, const struct vt_kv *end, bool json, time_t begun)
 {
 	struct vt_fail fail = {};
 	struct verification_report out;
@@ -109,7 +110,13 @@ static enum exit_code report(const char *unit, const struct vt_kv *end, bool jso
 				unit,
 				daemon_word(end, "why")[0] ? daemon_word(end, "why")
 							   : "the worker was restarted");
-	return strcmp(daemon_word(end, "found"), "0") == 0 ? EX_DONE : EX_DIFFERENT;
+	bool are_equal = strcmp(daemon_word(end, "found"), "0") == 0;
+	if (verification_settle_doubt(unit, begun, !are_equal && !out.seen.decayed))
+		vt_error(EX_DONE,
+			 "%s: its latest backups may have the bytes that were replaced. Run `%s`, "
+			 "which also marks them as doubtful",
+			 unit, VT_SHELL("vmtwin", "backup", unit));
+	return are_equal ? EX_DONE : EX_DIFFERENT;
 }
 
 static enum exit_code verify(const char *unit, bool gentle, bool json)
@@ -129,9 +136,7 @@ static enum exit_code verify(const char *unit, bool gentle, bool json)
 		return vt_error(ask_exit_code(rc),
 				"%s: not all was compared: %s; run the command again", unit,
 				fail.text);
-	if (strcmp(daemon_word(&reply, "state"), "done") == 0)
-		verification_settle_doubt(unit, begun);
-	return report(unit, &reply, json);
+	return report(unit, &reply, json, begun);
 }
 
 /* ---- for the timer ---- */

@@ -22,8 +22,11 @@ struct verification_hashes {
 enum hashing_verdict verification_judge(struct verification_hashes *hashes, const char *file,
 					uint64_t start, uint64_t end);
 void verification_close_hashes(struct verification_hashes *hashes);
-/* Ends a doubt about the unit's hashes, if it is older than the verification that has `begun`. */
-void verification_settle_doubt(const char *unit, time_t begun);
+/*
+ * Ends a doubt about the unit's hashes, if it is older than the verification that has `begun`.
+ * `has_repaired` says that the other copy was wrong. Returns true if backups may have its bytes.
+ */
+bool verification_settle_doubt(const char *unit, time_t begun, bool has_repaired);
 
 /* ---- verify_report.c: prints to standard output. `end` is the worker's final reply. */
 struct verification_report {

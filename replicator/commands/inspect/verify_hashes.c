@@ -39,13 +39,27 @@ void verification_close_hashes(struct verification_hashes *h)
 		view_close(&h->view, NULL);
 }
 
-void verification_settle_doubt(const char *unit, time_t begun)
+/* The backups since the doubt have taken the changed bytes for the right ones. */
+static bool doubt_later_backups(const char *unit, struct vt_outcome doubt)
+{
+	struct vt_outcome good;
+	if (!vt_outcome_load(unit, VT_GOOD_BACKUP, &good) || good.time < doubt.time)
+		return false;
+	doubt.since = doubt.time - 1;
+	doubt.time = doubt.until = time(NULL);
+	vt_outcome_record(unit, VT_DOUBT, &doubt, NULL);
+	return true;
+}
+
+bool verification_settle_doubt(const char *unit, time_t begun, bool has_repaired)
 {
 	struct vt_outcome doubt, verified;
 	vt_outcome_load(unit, VT_VERIFIED, &verified);
 	bool is_open = vt_outcome_load(unit, VT_DOUBT, &doubt) && doubt.order > verified.order;
 	bool is_meanwhile = doubt.time > begun && doubt.time <= time(NULL);
-	if (is_open && !is_meanwhile)
-		vt_outcome_record(unit, VT_VERIFIED, &(struct vt_outcome){.time = time(NULL)},
-				  NULL);
+	if (!is_open || is_meanwhile)
+		return false;
+	bool are_affected = has_repaired && doubt_later_backups(unit, doubt);
+	vt_outcome_record(unit, VT_VERIFIED, &(struct vt_outcome){.time = time(NULL)}, NULL);
+	return are_affected;
 }

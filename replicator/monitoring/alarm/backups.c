@@ -40,6 +40,19 @@ static bool round_is_overdue(const struct alarm_site *site, const struct status_
 	return false;
 }
 
+static enum alarm_answer night_missing(struct alarm_case *c, const struct status_backups *b)
+{
+	char time[ALARM_TIME_TEXT];
+	c->delay = ALARM_SLOW;
+	VT_SHELL_TO(c->event.command, sizeof c->event.command, "vmtwin", "backup", b->unit);
+	alarm_append_text(&c->event,
+			  "%s has frequent backups, but has had no nightly one since %s, so "
+			  "nothing "
+			  "is checked or pruned. See `journalctl -u vmtwin-backup` on both hosts.",
+			  b->unit, alarm_time_text(b->last[VT_NIGHTLY_BACKUP].time, 0, time));
+	return ALARM_YES;
+}
+
 enum alarm_answer alarm_backup_missing(struct alarm_case *c)
 {
 	char time[ALARM_TIME_TEXT];
@@ -49,6 +62,8 @@ enum alarm_answer alarm_backup_missing(struct alarm_case *c)
 	int64_t now = c->site->now, fresh_s = b->max_age_s - b->max_age_s / ROUND_PARTS;
 	if (!b->since)
 		return not_wanted(c, "Backups");
+	if (status_night_is_overdue(b, now) && !status_backup_is_overdue(b, now))
+		return night_missing(c, b);
 	if (good_time && llabs(now - good_time) < fresh_s) {
 		alarm_append_text(&c->event, "%s has a good backup again, of %s.", b->unit,
 				  alarm_time_text(good_time, 0, time));

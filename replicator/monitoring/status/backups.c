@@ -32,7 +32,10 @@ void status_backups_add(struct status_backups *b, const struct status_backups *o
 		b->max_age_s = b->since ? MIN(b->max_age_s, other->max_age_s) : other->max_age_s;
 		b->since = b->since ? MIN(b->since, other->since) : other->since;
 	}
-	b->every_s = b->every_s ? b->every_s : other->every_s;
+	if (!b->every_s) {
+		b->every_s = other->every_s;
+		b->nightly_max_age_s = other->nightly_max_age_s;
+	}
 	b->drills = b->drills || other->drills;
 	for (enum vt_outcome_kind k = 0; k < VT_OUTCOMES; k++)
 		if (other->last[k].order > b->last[k].order)
@@ -69,6 +72,12 @@ bool status_backup_is_overdue(const struct status_backups *b, int64_t now)
 	return b->since && llabs(now - status_backup_awaited_since(b)) > b->max_age_s;
 }
 
+bool status_night_is_overdue(const struct status_backups *b, int64_t now)
+{
+	int64_t last = b->last[VT_NIGHTLY_BACKUP].time;
+	return b->every_s && last && llabs(now - MAX(last, b->since)) > b->nightly_max_age_s;
+}
+
 const struct vt_outcome *status_outcome(const struct status_backups *b, enum vt_outcome_kind kind)
 {
 	enum vt_outcome_kind ended_by = vt_outcome_table[kind].ended_by;
@@ -94,9 +103,12 @@ void status_backups_put(const struct status_backups *b, int64_t now, struct json
 	if (b->since) {
 		vt_json_number(to, "configured_since", (uint64_t)b->since);
 		vt_json_number(to, "max_age_s", (uint64_t)b->max_age_s);
-		if (b->every_s)
+		if (b->every_s) {
 			vt_json_number(to, "every_s", (uint64_t)b->every_s);
-		vt_json_bool(to, "overdue", status_backup_is_overdue(b, now));
+			vt_json_number(to, "nightly_max_age_s", (uint64_t)b->nightly_max_age_s);
+		}
+		vt_json_bool(to, "overdue",
+			     status_backup_is_overdue(b, now) || status_night_is_overdue(b, now));
 		vt_json_bool(to, "repository_alarm", status_repository_problem(b) != NULL);
 	}
 	vt_json_bool(to, "drills_scheduled", b->drills);
@@ -132,6 +144,8 @@ void status_backups_take(struct status_backups *b, const char *unit, const struc
 	*b = (struct status_backups){.since = vt_json_get_number(from, "configured_since"),
 				     .max_age_s = vt_json_get_number(from, "max_age_s"),
 				     .every_s = vt_json_get_number(from, "every_s"),
+				     .nightly_max_age_s =
+					 vt_json_get_number(from, "nightly_max_age_s"),
 				     .drills = vt_json_get_bool(from, "drills_scheduled")};
 	vt_text_line(b->unit, sizeof b->unit, unit);
 	for (enum vt_outcome_kind k = 0; k < VT_OUTCOMES; k++)
@@ -183,6 +197,10 @@ static void print_backup(FILE *out, const struct status_backups *b, int64_t now)
 	}
 	if (b->every_s)
 		fprintf(out, "; one is due every %lld min", (long long)b->every_s / 60);
+	if (status_night_is_overdue(b, now)) {
+		fputs("; the nightly one is OVERDUE since that of ", out);
+		print_time(out, b->last[VT_NIGHTLY_BACKUP].time, now);
+	}
 	end_line(out, failed, now);
 }
 

@@ -8,10 +8,11 @@
 
 struct status_backups {
 	char unit[VT_UNIT_NAME_MAX + 1];
-	int64_t since;	   /* when backups were configured; 0: they are not */
-	int64_t max_age_s; /* a good backup is expected this often */
-	int64_t every_s;   /* between frequent backups; 0: it gets none */
-	bool drills;	   /* a timer runs them */
+	int64_t since;		   /* when backups were configured; 0: they are not */
+	int64_t max_age_s;	   /* a good backup is expected this often */
+	int64_t every_s;	   /* between frequent backups; 0: it gets none */
+	int64_t nightly_max_age_s; /* beside those, a nightly one is expected this often */
+	bool drills;		   /* a timer runs them */
 	struct vt_outcome last[VT_OUTCOMES];
 	struct status_task {
 		char host[VT_HOST_NAME_MAX + 1]; /* "": it does not run */
@@ -39,6 +40,11 @@ int64_t status_backup_awaited_since(const struct status_backups *b);
  * Returns true if backups are configured, and a good one has been awaited for more than max_age_s.
  */
 bool status_backup_is_overdue(const struct status_backups *b, int64_t now);
+/*
+ * Returns true if frequent backups are made, but the night's is missing. Nothing is checked or
+ * pruned then.
+ */
+bool status_night_is_overdue(const struct status_backups *b, int64_t now);
 /*
  * Returns the last outcome of that kind, or NULL if there is none, or it is a failure that a
  * success has followed.

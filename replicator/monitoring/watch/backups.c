@@ -64,6 +64,7 @@ static void refresh_own(struct watch *w)
 							    : rc != -ENOENT);
 		b->max_age_s = rc == 0 ? backup_conf_max_age_s(&conf, unit) : MAX_AGE_S;
 		b->every_s = rc == 0 ? backup_conf_every_s(&conf, unit) : 0;
+		b->nightly_max_age_s = rc == 0 ? conf.alarm_after_s : MAX_AGE_S;
 		b->drills = drills;
 		record_restore(w, unit);
 		own->backups += status_backups_exist(b);

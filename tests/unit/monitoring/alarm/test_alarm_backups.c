@@ -140,6 +140,24 @@ static void a_reading_may_fail_for_a_night(void **)
 	told_only("could not be read back for days");
 }
 
+static void frequent_backups_hide_no_missing_night(void **)
+{
+	begin_with_backups(1);
+	backups[0].every_s = 5 * MINUTE;
+	backups[0].max_age_s = HOUR;
+	backups[0].nightly_max_age_s = 2 * HOUR;
+	record_outcome(0, VT_NIGHTLY_BACKUP, 0);
+	for (int i = 0; i < 35; i++)
+		a_night_of_backups();
+	told_only("no nightly one since");
+	record_outcome(0, VT_NIGHTLY_BACKUP, 0);
+	for (int i = 0; i < 10; i++)
+		a_night_of_backups();
+	told_only("has a good backup again");
+	pass_long(HOUR + 10 * MINUTE);
+	told_only("vmtwin-backup-frequent.timer");
+}
+
 static void a_doubt_lasts_until_a_verification(void **)
 {
 	begin_with_backups(2);
@@ -159,6 +177,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 	    cmocka_unit_test(a_silent_timer_is_one_message),
 	    cmocka_unit_test(one_vm_never_gets_a_backup),
+	    cmocka_unit_test(frequent_backups_hide_no_missing_night),
 	    cmocka_unit_test(a_doubt_lasts_until_a_verification),
 	    cmocka_unit_test(failed_drills_are_one_message_where_they_are_scheduled),
 	    cmocka_unit_test(damage_is_one_alarm),
