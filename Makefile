@@ -90,7 +90,7 @@ help:
 	@echo 'bench-guest  what a VM gets of it: fio in the test guest'
 	@echo 'bench-floor  vmtwin beside a FUSE server that does nothing: what belongs to the kernel'
 	@echo 'bench-drbd   vmtwin beside DRBD, in two machines of QEMU; BENCH_SECONDS=1: one short round'
-	@echo 'bench-backup what a backup costs the guest, and its time, memory and size; needs 60 GiB of space'
+	@echo 'bench-backup what a backup costs the guest, and its time, memory and size; needs 50 GiB of space'
 	@echo 'bench-snapshot what a snapshot costs the guest, beside an internal one of qcow2'
 	@echo "bench-move   a live move beside QEMU's own migration, and what it costs another VM"
 	@echo 'docs         the pages that are written from the code'
@@ -566,7 +566,8 @@ bench-snapshot: lab-tree guest $(BUILD)/tests/slow-link
 	@VT_BUILD=$(abspath $(BUILD)) tests/lab/run --soak --token 3000 snapshot_cost
 bench-backup: lab-tree guest
 	@packaging/deps bench
-	@VT_BUILD=$(abspath $(BUILD)) VMTWIN_LAB_DISK=30G tests/lab/run --soak --token 3000 backup_cost
+	@VT_BUILD=$(abspath $(BUILD)) VMTWIN_LAB_DISK=$${VMTWIN_LAB_DISK:-20G} VT_GUEST_WORDS='vmtwin.rate=5 vmtwin.ring_mib=4' \
+		tests/lab/run --soak --token 3000 backup_cost
 bench-floor:
 	@packaging/deps bench
 	@$(MAKE) --no-print-directory -s -j2 all $(BUILD)/tests/worker-pair $(BUILD)/tests/fuse-floor
