@@ -23,19 +23,13 @@ repositories=0
 new_repository() { # ENGINE
 	rm -rf "${world:?}/nas/${repository##*/}"
 	repository=$nas/$1-$((++repositories))
-	configure "$1 = $repository" "keep = all" ${has_frequent:+"every = 5min"}
+	configure "$1 = $repository" "keep = all" "every = 5min"
 	need "a repository of $1" job host1 backup --init
 	need "... on both hosts" copy_settings host1
 }
 
 # What the timer does every five minutes: the secondary makes a lean backup, and the primary updates its hashes.
-frequent() { # HOST
-	if [ -n "$has_frequent" ]; then
-		job "$1" backup --frequent vm1
-	elif [ "$1" != "$primary" ]; then
-		job "$1" backup vm1
-	fi
-}
+frequent() { job "$1" backup --frequent vm1; } # HOST
 
 settle() {
 	need "both hosts are green" becomes_green
@@ -47,6 +41,7 @@ first_backup() { # WHAT ENGINE
 	settle
 	cp "$console" "$world/before.log"
 	reported "$1" "$secondary" job "$secondary" backup vm1
+	need "the primary has hashed too" both_have_hashed
 }
 
 # ---- commits -----------------------------------------------------------------------------------------------------
@@ -71,7 +66,6 @@ phase_commits() {
 	untracked=$rate
 	for engine in $engines; do
 		first_backup "$engine, the file for commits, first backup" "$engine"
-		need "the primary has hashes" frequent "$primary"
 		commits_at_rest "$engine, with tracking" "$file"
 		commit "$primary" "$file" 3600 >"$world/beside" &
 		fio=$!
@@ -127,7 +121,6 @@ measure_changes() { # WHAT ENGINE
 	need "the image is in the unit" put "$primary" image "$image"
 	first_backup "$1, first backup" "$2"
 	first_s=$seconds
-	need "the primary has hashes" frequent "$primary"
 	reported "$1, backup without a change" "$secondary" frequent "$secondary"
 
 	need "five minutes of writes" replay "$primary" "$image"
@@ -217,7 +210,6 @@ for phase in $phases; do need "there is a phase $phase" declare -F "phase_$phase
 for engine in $engines; do need "$engine is borg or restic" grep -qxE 'borg|restic' <<<"$engine"; done
 need "a takeover is a move or a power-cut" grep -qxE 'move|power-cut' <<<"$takeover"
 need "a share" nas_begins
-has_frequent=$(job host1 help backup | grep -om1 -- --frequent) || note "there is no backup --frequent, so plain backups stand in for it"
 settle
 # Always in this order: commits begins with a unit that has never had a backup.
 for phase in commits changes holes; do

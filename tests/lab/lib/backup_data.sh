@@ -11,7 +11,7 @@ make_data() { # MIB
 
 # Leaves $world/image, whose disk begins with that data.
 make_image() { # MIB GIB
-	make_data "$1" && truncate -s "$2G" "$world/data" && "$repo/tests/bench/make-large-image" "$world/data" "$world/image" &&
+	make_data "$1" && truncate -s "$2G" "$world/data" && "$repo/tests/guest/make-image" "$world/data" "$world/image" &&
 		truncate -s "$1M" "$world/data" && sync -f "$world"
 }
 
