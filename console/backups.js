@@ -42,7 +42,7 @@ export function backupCell(unit) {
 	return h("td.backup", {},
 		h("p", {}, h("span.narrow.note", { "aria-hidden": "true" }, "Last backup"), overdue ? badge("orange", good ? `Overdue: ${words}` : "Overdue") : words),
 		failed && h("p", {}, badge("orange", "Backup failed")),
-		doubt && h("p", {}, badge("orange", "Hashes in doubt")),
+		doubt?.text && h("p", {}, badge("orange", "Hashes in doubt")),
 		trouble && h("p", {}, badge("orange", "Check the repository")),
 		last && (last.result === "failed" ? h("p", {}, badge("orange", "Drill failed")) : h("p.note", {}, `Drill: ${last.result}`)),
 		busy.map(line => h("p.note", {}, line)));
@@ -103,7 +103,7 @@ export function backupCard(unit) {
 			h("dt", {}, "Last good one"), h("dd", {}, good ? `${date(good.time)} (${ago(good)})` : none, overdue && " ", overdue && badge("orange", "Overdue")),
 			good ? [h("dt", {}, "Made"), h("dd", {}, `on ${good.host}, in ${duration(good.seconds)}`)] : [],
 			every ? [h("dt", {}, "Due"), h("dd", {}, `every ${duration(every)}`)] : [],
-			doubt ? [h("dt", {}, "Hashes"), h("dd", {}, badge("orange", "In doubt"), " ", prose(`${capital(doubt.text ?? "")}. Compare both copies.`))] : [],
+			doubt?.text ? [h("dt", {}, "Hashes"), h("dd", {}, badge("orange", "In doubt"), " ", prose(`${capital(doubt.text)}. Compare both copies.`))] : [],
 			failed ? [h("dt", {}, "Last attempt"), failure(failed)] : [],
 			readBackRows(unit),
 			configured ? [] : [h("dt", {}, "Nightly"), h("dd", {}, "Not configured for this VM")]),

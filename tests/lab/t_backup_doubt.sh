@@ -48,7 +48,7 @@ a_write_is_missed() {
 
 a_copy_decays() {
 	need "$engine: the secondary's copy decays" store_changes "$(second)" 40 "$engine"
-	check "$engine: a verification says so" says 2 "the copy on $(second) has probably decayed" job "$(vm_host)" verify vm1
+	check "$engine: a verification says so" says 2 "the copy on $(second) has decayed" job "$(vm_host)" verify vm1
 	need "$engine: green" becomes_green
 	need "$engine: it decays in a hole, which the next backup finds" on "$(second)" dd if=/etc/hostname of="$store/data/thin" conv=notrunc,fsync,nocreat status=none
 	need "$engine: ... and saves" says 0 "without a write" job "$(second)" backup vm1

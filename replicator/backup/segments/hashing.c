@@ -34,22 +34,30 @@ static int cannot_read(const char *path, int error, struct vt_fail *fail)
 
 /* ---- the last table, and the files ----------------------------------------------------------- */
 
+/* Returns an empty table if the store has no sound one. */
+static struct hashes *load(const char *store)
+{
+	g_autofree char *bytes = NULL;
+	struct hashes *table = NULL;
+	size_t len;
+	if (g_file_get_contents(VT_WORD("%s/" HASHES_FILE, store), &bytes, &len, NULL))
+		table = hashes_decode((const uint8_t *)bytes, len);
+	if (table)
+		return table;
+	return hashes_new();
+}
+
 /* A table also counts if the mirror has not heard of it: it then knows of more writes than needed.
  */
 static void load_former(struct hashing *h)
 {
 	struct store_written_head head = {};
-	g_autofree char *bytes = NULL;
-	size_t len;
 	h->written = view_written(h->view, &head);
 	if (h->written) {
 		h->table->id = head.next_table;
 		h->table->former_id = head.table;
 	}
-	if (g_file_get_contents(VT_WORD("%s/" HASHES_FILE, h->store), &bytes, &len, NULL))
-		h->former = hashes_decode((const uint8_t *)bytes, len);
-	if (!h->former)
-		h->former = hashes_new();
+	h->former = load(h->store);
 	if (!h->written || !head.table ||
 	    (h->former->id != head.table && h->former->former_id != head.table))
 		g_ptr_array_set_size(h->former->files, 0);
@@ -215,6 +223,8 @@ static void plan_segment(struct hashing *h, const struct large_file *f, uint64_t
 	struct hashed_segment s = {.segment.offset = number * STORE_SEGMENT};
 	if (former && !was_written(h, f, number))
 		s = *former;
+	/* A write may leave the decayed bytes in place. */
+	s.has_strayed = former && former->has_strayed && h->is_in_doubt;
 	g_array_append_val(f->hashed->segments, s);
 }
 
@@ -329,35 +339,46 @@ int hashing_run(struct hashing *h, struct vt_fail *fail)
 
 /* ---- for a verification ---------------------------------------------------------------------- */
 
-static enum hashing_verdict judge_segment(const struct hashing *h, const struct large_file *f,
-					  uint64_t number)
+enum hashing_verdict hashing_judge(const struct hashing *h, const char *path, uint64_t offset,
+				   struct segment *now)
 {
-	struct segment now;
-	const struct hashed_segment *former = hashed_file_find(f->former, number);
-	if (was_written(h, f, number) || number * STORE_SEGMENT >= f->hashed->length ||
-	    read_segment(h, f, number, &now) < 0)
-		return HASHING_UNKNOWN;
-	if (differs(former, &now) || (former && former->has_strayed))
-		return HASHING_STRAYED;
-	return HASHING_INTACT;
-}
-
-enum hashing_verdict hashing_judge(const struct hashing *h, const char *path, uint64_t start,
-				   uint64_t end)
-{
+	const uint64_t number = offset / STORE_SEGMENT;
 	const struct large_file *f = NULL;
 	for (unsigned i = 0; i < h->files->len && !f; i++)
 		if (strcmp(file_at(h, i)->path, path) == 0)
 			f = file_at(h, i);
-	if (!f || start >= end)
+	if (!f || offset >= f->hashed->length)
 		return HASHING_UNKNOWN;
-	enum hashing_verdict verdict = HASHING_INTACT;
-	for (uint64_t number = start / STORE_SEGMENT; number * STORE_SEGMENT < end; number++) {
-		enum hashing_verdict one = judge_segment(h, f, number);
-		if (one == HASHING_STRAYED)
-			return one;
-		if (one == HASHING_UNKNOWN)
-			verdict = one;
-	}
+	const struct hashed_segment *former = hashed_file_find(f->former, number);
+	if (former && former->has_strayed)
+		return HASHING_STRAYED;
+	if (was_written(h, f, number) || read_segment(h, f, number, now) < 0)
+		return HASHING_UNKNOWN;
+	return differs(former, now) ? HASHING_STRAYED : HASHING_INTACT;
+}
+
+static enum hashing_verdict recall(const struct hashes *table, const struct hashed_file *file,
+				   uint64_t number, int64_t before, struct segment *then)
+{
+	const struct hashed_segment hole = {segment_of((const uint8_t *)"", number * STORE_SEGMENT,
+						       0),
+					    .time = table->time};
+	const struct hashed_segment *s = hashed_file_find(file, number);
+	if (!s)
+		s = &hole;
+	*then = s->segment;
+	if (s->has_strayed)
+		return HASHING_STRAYED;
+	return file && s->time < before ? HASHING_INTACT : HASHING_UNKNOWN;
+}
+
+enum hashing_verdict hashing_recall(const char *store, const char *path, uint64_t offset,
+				    int64_t before, struct segment *then)
+{
+	struct hashes *table = load(store);
+	const struct view_birth born = view_birth_at(VT_WORD("%s/data/%s", store, path));
+	enum hashing_verdict verdict = recall(table, hashes_find(table, born.inode, born.ns),
+					      offset / STORE_SEGMENT, before, then);
+	hashes_free(table);
 	return verdict;
 }

@@ -29,6 +29,7 @@ struct hashing {
 	uint64_t share_ms;   /* the rest of the share is left to a later run after so long; or 0 */
 	/* The time of the last finding that hashes were wrong. Each has all read again, once. */
 	int64_t doubt;
+	bool is_in_doubt; /* no verification has followed that yet, so strays are remembered */
 	bool reads_all;
 	/* Is called after each segment. A negative errno, with `fail` set, ends the hashing. */
 	int (*on_progress)(const struct hashing *h, struct vt_fail *fail);
@@ -71,17 +72,24 @@ int hashing_run(struct hashing *h, struct vt_fail *fail);
 int hashing_store(const struct hashing *h);
 void hashing_close(struct hashing *h);
 
+/* ---- for a verification ---- */
+
 enum hashing_verdict {
-	HASHING_UNKNOWN, /* the bytes were written since they were last hashed, or never were hashed
-			  */
+	HASHING_UNKNOWN, /* it was written since it was last hashed, or never was hashed */
 	HASHING_INTACT,
 	HASHING_STRAYED,
 };
 /*
- * Reads the bytes [start, end) of a file of an open hashing, and says whether they still have the
- * hashes of the last table.
+ * Reads the segment that has this offset of a file of an open hashing, and says whether it still
+ * has the hash of the last table. If it is intact, *now describes it.
  */
-enum hashing_verdict hashing_judge(const struct hashing *h, const char *path, uint64_t start,
-				   uint64_t end);
+enum hashing_verdict hashing_judge(const struct hashing *h, const char *path, uint64_t offset,
+				   struct segment *now);
+/*
+ * Looks that segment up in the table of a store, and reads no data. It is intact if it was hashed
+ * before the time `before`, and *then describes what it was.
+ */
+enum hashing_verdict hashing_recall(const char *store, const char *path, uint64_t offset,
+				    int64_t before, struct segment *then);
 
 #endif

@@ -24,9 +24,7 @@ struct view_shared {
 	_Atomic uint64_t read_bytes;
 	bool lasted;
 	struct vt_fail fail;
-	struct view_birth {
-		uint64_t inode, ns;
-	} birth[VIEW_NAMES_MAX]; /* in the order of the server's files */
+	struct view_birth birth[VIEW_NAMES_MAX]; /* in the order of the server's files */
 	size_t written_bytes;
 	uint8_t written[STORE_WRITTEN_MAX];
 };

@@ -14,7 +14,7 @@
 
 #include "backup/view/internal.h"
 
-static struct view_birth birth_of(const char *path)
+struct view_birth view_birth_at(const char *path)
 {
 	struct statx st;
 	if (statx(AT_FDCWD, path, AT_SYMLINK_NOFOLLOW, STATX_INO | STATX_BTIME, &st) < 0 ||
@@ -31,7 +31,7 @@ static int take_file(struct view_server *s, struct view_name *n, const char *pat
 		n->file = view_file_of(s, n->st.st_ino);
 	if (n->file)
 		return 0;
-	s->shared->birth[s->files] = birth_of(path);
+	s->shared->birth[s->files] = view_birth_at(path);
 	n->file = &s->file[s->files++];
 	s->shared->data_bytes += (uint64_t)n->st.st_blocks * 512;
 	return view_file_open(n->file, s->store, path, &n->st);

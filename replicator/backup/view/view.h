@@ -49,10 +49,13 @@ uint64_t view_bytes_read(const struct view *v);
  * view's moment. The caller frees them. Returns NULL if the mirror cannot track them.
  */
 struct store_written *view_written(const struct view *v, struct store_written_head *head);
-/*
- * Returns the birth time of the view's file with this inode number, in nanoseconds, or 0 if that is
- * not known. It tells the file from earlier ones that had its number.
- */
+/* The birth time, in nanoseconds, tells a file from earlier ones that had its inode number. */
+struct view_birth {
+	uint64_t inode, ns;
+};
+/* Returns that of a file in a store, or zeros if it is not known. */
+struct view_birth view_birth_at(const char *path);
+/* Returns the birth time of the view's file with this inode number, or 0. */
 uint64_t view_birth_of(const struct view *v, uint64_t inode);
 /* Tells the mirror that the table of hashes of this view is durable, with the id next_table. */
 void view_note_hashed(const struct view *v);

@@ -21,7 +21,8 @@
  * be restored, nor any other; it has a text if the cause is not damage. A read-back concerns the
  * repository, so all units have the same one. So does a roll call, which has a text while backups
  * are missing. VT_NIGHTLY_BACKUP is the last good one that was not frequent, and counts only
- * beside frequent ones. VT_DOUBT says that hashes of the unit were found to be wrong.
+ * beside frequent ones. VT_DOUBT says that hashes of the unit were found to be wrong, and has a
+ * text until both copies have been compared.
  */
 #define VT_OUTCOME_TABLE(ROW)                                                          \
 	ROW(VT_GOOD_BACKUP, "backup", "good", VT_DAMAGED_BACKUP)                       \
@@ -32,8 +33,7 @@
 	ROW(VT_FAILED_READ_BACK, "failed_read_back", "failed_read_back", VT_READ_BACK) \
 	ROW(VT_ROLL_CALL, "roll_call", "roll_call", VT_OUTCOMES)                       \
 	ROW(VT_NIGHTLY_BACKUP, "nightly_backup", "nightly", VT_OUTCOMES)               \
-	ROW(VT_DOUBT, "doubt", "doubt", VT_VERIFIED)                                   \
-	ROW(VT_VERIFIED, "verified", "verified", VT_DOUBT)
+	ROW(VT_DOUBT, "doubt", "doubt", VT_OUTCOMES)
 
 #define VT_OUTCOME_KIND(kind, ...) kind,
 enum vt_outcome_kind { VT_OUTCOME_TABLE(VT_OUTCOME_KIND) VT_OUTCOMES };

@@ -89,6 +89,7 @@ static const struct errand_row {
     {"settings", errand_exchange_settings, HOST, false},
     {"secrets", errand_define_secrets, HOST, true},
     {"show-secrets", errand_show_secrets, UNIT, false},
+    {"hash", errand_show_hash, UNIT, false},
     {"roll", errand_exchange_rolls, HOST, false},
     {"room", errand_show_room, HOST, false},
     {"installing", errand_show_installing, HOST, false},

@@ -4,6 +4,7 @@
 #include <libvirt/virterror.h>
 
 #include "backup/repository/roll.h"
+#include "backup/segments/hashing.h"
 #include "base/paths.h"
 #include "base/text/shell.h"
 #include "cluster/errand/secret.h"
@@ -55,6 +56,28 @@ enum exit_code errand_show_secrets(struct errand_task *t)
 	if (!def.valid || lacking || !encrypted)
 		return errand_answer(t, EX_FAILED, "not all of the VM's secrets can be read");
 	fputs(encrypted, t->out);
+	return EX_DONE;
+}
+
+/*
+ * Answers "AGE OFFSET PATH" from the table of hashes: with the name that the segment there had more
+ * than AGE seconds ago, or with "strayed".
+ */
+enum exit_code errand_show_hash(struct errand_task *t)
+{
+	char name[SEGMENT_NAME_TEXT];
+	struct segment then;
+	uint64_t age_s, offset;
+	g_auto(GStrv) words = g_strsplit(t->request->text, " ", 3);
+	if (g_strv_length(words) != 3 ||
+	    !g_ascii_string_to_unsigned(words[0], 10, 0, INT32_MAX, &age_s, NULL) ||
+	    !g_ascii_string_to_unsigned(words[1], 10, 0, INT64_MAX, &offset, NULL))
+		return errand_answer(t, EX_FAILED, "the request is not understood");
+	enum hashing_verdict verdict =
+	    hashing_recall(t->conf.store, words[2], offset, time(NULL) - (time_t)age_s, &then);
+	if (verdict == HASHING_UNKNOWN)
+		return errand_answer(t, EX_FAILED, "no hash of it is known");
+	fputs(verdict == HASHING_STRAYED ? "strayed" : segment_name(&then, name), t->out);
 	return EX_DONE;
 }
 

@@ -201,7 +201,7 @@ static const struct family {
     {"backup_interval_seconds", "The time between frequent backups. Absent if there are none.",
      "/backups", .keys = NAMES("every_s")},
     {"backup_doubt", "1 if data has changed without a write, and no verification has followed.",
-     "/backups", NAMES("doubt"), .value = has_key},
+     "/backups", .keys = NAMES("in_doubt")},
     {"last_read_back_timestamp_seconds", "When a share of the backup repository was last read.",
      "/backups/read_back", .keys = NAMES("time")},
     {"backup_repository_alarm",

@@ -89,7 +89,7 @@ static enum exit_code report(const char *unit, const struct vt_kv *end, bool jso
 	struct vt_kv *page = malloc(sizeof *page);
 	long from = 0, listed = vt_kv_long(end, "listed", 0);
 	int rc = page ? 0 : -ENOMEM;
-	verification_begin(&out, unit, end, json);
+	verification_begin(&out, unit, end, json, begun);
 	while (rc == 0 && from < listed) {
 		rc = daemon_ask("verify-look", unit, "from", from, ANSWER_MS, page, &fail);
 		long next = vt_kv_long(page, "next", 0);

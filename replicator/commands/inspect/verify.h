@@ -9,18 +9,20 @@
 #include "base/data/kv.h"
 #include "commands/command.h"
 
-/* ---- verify_hashes.c: which copy has decayed, by the hashes that this host keeps for backups */
+/* ---- verify_hashes.c: which copy has decayed, by the hashes that both hosts keep for backups */
 struct verification_hashes {
-	const char *unit;
+	const char *unit, *peer;
+	time_t begun; /* the verification */
 	/* private */
 	bool is_tried, has_view, is_open;
 	struct vt_unitconf conf;
 	struct view view;
 	struct hashing hashing;
 };
-/* Says whether these bytes of this host's copy still have their hashes. Opens a view at first. */
-enum hashing_verdict verification_judge(struct verification_hashes *hashes, const char *file,
-					uint64_t start, uint64_t end);
+enum decayed { DECAYED_UNKNOWN, DECAYED_HERE, DECAYED_THERE };
+/* Judges a difference at this offset of the file. The first call opens a view. */
+enum decayed verification_judge(struct verification_hashes *hashes, const char *file,
+				uint64_t offset);
 void verification_close_hashes(struct verification_hashes *hashes);
 /*
  * Ends a doubt about the unit's hashes, if it is older than the verification that has `begun`.
@@ -42,7 +44,7 @@ struct verification_report {
 };
 /* Initialises the report, and prints its summary line or, with `json`, adds the summary to it. */
 void verification_begin(struct verification_report *report, const char *unit,
-			const struct vt_kv *end, bool json);
+			const struct vt_kv *end, bool json, time_t begun);
 /* Prints difference number i, or adds it to the JSON. `page` is the worker's reply that has it. */
 void verification_difference(struct verification_report *report, const struct vt_kv *page, long i);
 /* Ends the report: prints the JSON document, or else the advice on what to do next. */

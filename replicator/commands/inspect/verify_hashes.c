@@ -1,13 +1,16 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * Only this host's hashes are asked, because the repair has written the other copy by now. A range
- * that the guest has written since it was hashed tells nothing.
+ * The repair has overwritten the other copy by now, so only its hashes are left to ask. That this
+ * copy has its own hash is no proof, because it may have been hashed after it had decayed.
  */
+#include <inttypes.h>
+#include <string.h>
 #include <unistd.h>
 
 #include "base/paths.h"
 #include "base/report/outcome.h"
 #include "base/text/shell.h"
+#include "cluster/errand/ask.h"
 #include "commands/inspect/verify.h"
 
 static void open_hashes(struct verification_hashes *h)
@@ -22,14 +25,26 @@ static void open_hashes(struct verification_hashes *h)
 	h->is_open = h->has_view && hashing_open(&h->hashing, &fail) == 0;
 }
 
-enum hashing_verdict verification_judge(struct verification_hashes *h, const char *file,
-					uint64_t start, uint64_t end)
+enum decayed verification_judge(struct verification_hashes *h, const char *file, uint64_t offset)
 {
+	char name[SEGMENT_NAME_TEXT], theirs[SEGMENT_NAME_TEXT];
+	struct segment now;
 	if (!h->is_tried)
 		open_hashes(h);
 	if (!h->is_open)
-		return HASHING_UNKNOWN;
-	return hashing_judge(&h->hashing, file, start, end);
+		return DECAYED_UNKNOWN;
+	enum hashing_verdict own = hashing_judge(&h->hashing, file, offset, &now);
+	if (own == HASHING_STRAYED)
+		return DECAYED_HERE;
+	const char *request =
+	    VT_WORD("%lld %" PRIu64 " %s", (long long)(time(NULL) - h->begun), offset, file);
+	if (errand_ask_into(ERRAND(h->peer, "hash", h->unit, .text = request), theirs,
+			    sizeof theirs) != 0)
+		return DECAYED_UNKNOWN;
+	if (strcmp(theirs, "strayed") == 0 ||
+	    (own == HASHING_INTACT && strcmp(theirs, segment_name(&now, name)) == 0))
+		return DECAYED_THERE;
+	return DECAYED_UNKNOWN;
 }
 
 void verification_close_hashes(struct verification_hashes *h)
@@ -40,26 +55,20 @@ void verification_close_hashes(struct verification_hashes *h)
 }
 
 /* The backups since the doubt have taken the changed bytes for the right ones. */
-static bool doubt_later_backups(const char *unit, struct vt_outcome doubt)
-{
-	struct vt_outcome good;
-	if (!vt_outcome_load(unit, VT_GOOD_BACKUP, &good) || good.time < doubt.time)
-		return false;
-	doubt.since = doubt.time - 1;
-	doubt.time = doubt.until = time(NULL);
-	vt_outcome_record(unit, VT_DOUBT, &doubt, NULL);
-	return true;
-}
-
 bool verification_settle_doubt(const char *unit, time_t begun, bool has_repaired)
 {
-	struct vt_outcome doubt, verified;
-	vt_outcome_load(unit, VT_VERIFIED, &verified);
-	bool is_open = vt_outcome_load(unit, VT_DOUBT, &doubt) && doubt.order > verified.order;
+	struct vt_outcome doubt, good;
+	vt_outcome_load(unit, VT_DOUBT, &doubt);
+	vt_outcome_load(unit, VT_GOOD_BACKUP, &good);
 	bool is_meanwhile = doubt.time > begun && doubt.time <= time(NULL);
-	if (!is_open || is_meanwhile)
+	if (!doubt.text[0] || is_meanwhile)
 		return false;
-	bool are_affected = has_repaired && doubt_later_backups(unit, doubt);
-	vt_outcome_record(unit, VT_VERIFIED, &(struct vt_outcome){.time = time(NULL)}, NULL);
+	bool are_affected = has_repaired && good.time >= doubt.time;
+	if (are_affected) {
+		doubt.since = doubt.time - 1;
+		doubt.time = doubt.until = time(NULL);
+	}
+	doubt.text[0] = '\0';
+	vt_outcome_record(unit, VT_DOUBT, &doubt, NULL);
 	return are_affected;
 }

@@ -50,7 +50,7 @@ static void add_result(struct json_object *to, const char *unit, const struct vt
 }
 
 static void add_difference(struct json_object *differences, const struct vt_kv *page, long i,
-			   enum hashing_verdict verdict)
+			   const char *decayed)
 {
 	struct json_object *to = vt_json_element(differences);
 	vt_json_text(to, "file", value(page, i, "file"));
@@ -62,9 +62,7 @@ static void add_difference(struct json_object *differences, const struct vt_kv *
 	add_number(to, "aside", value(page, i, "aside"));
 	add_text(to, "error", value(page, i, "error"));
 	vt_json_bool(to, "repaired", value(page, i, "repaired")[0] == '1');
-	if (verdict != HASHING_UNKNOWN)
-		add_text(to, "decayed",
-			 daemon_word(page, verdict == HASHING_STRAYED ? "host" : "peer"));
+	add_text(to, "decayed", decayed);
 }
 
 /* ---- text ---- */
@@ -130,15 +128,10 @@ static void print_difference(const struct vt_kv *page, long i)
 	print_repair_outcome(page, i);
 }
 
-static void print_verdict(const struct vt_kv *page, enum hashing_verdict verdict)
+static void print_verdict(const char *decayed)
 {
-	const char *host = daemon_word(page, "host");
-	if (verdict == HASHING_STRAYED)
-		printf("    the copy on %s has decayed: it has changed there without a write\n",
-		       host);
-	else if (verdict == HASHING_INTACT)
-		printf("    the copy on %s has probably decayed: that on %s still has its hash\n",
-		       daemon_word(page, "peer"), host);
+	if (decayed[0])
+		printf("    by the hashes of the backups, the copy on %s has decayed\n", decayed);
 }
 
 static void print_kept(const char *unit, const char *what, const char *dir, const char *host)
@@ -239,9 +232,9 @@ static void note_kind(struct verification_seen *seen, const struct vt_kv *page, 
 /* ---- both ---- */
 
 void verification_begin(struct verification_report *report, const char *unit,
-			const struct vt_kv *end, bool json)
+			const struct vt_kv *end, bool json, time_t begun)
 {
-	*report = (struct verification_report){.hashes.unit = unit};
+	*report = (struct verification_report){.hashes = {unit, daemon_word(end, "peer"), begun}};
 	if (!json) {
 		print_result(unit, end);
 		return;
@@ -253,19 +246,21 @@ void verification_begin(struct verification_report *report, const char *unit,
 
 void verification_difference(struct verification_report *report, const struct vt_kv *page, long i)
 {
-	enum hashing_verdict verdict = HASHING_UNKNOWN;
+	enum decayed verdict = DECAYED_UNKNOWN;
 	if (strcmp(value(page, i, "kind"), "content") == 0)
 		verdict = verification_judge(&report->hashes, value(page, i, "file"),
-					     strtoull(value(page, i, "from"), NULL, 10),
-					     strtoull(value(page, i, "to"), NULL, 10));
-	report->seen.decayed |= verdict == HASHING_STRAYED;
+					     strtoull(value(page, i, "from"), NULL, 10));
+	const char *decayed = "";
+	if (verdict != DECAYED_UNKNOWN)
+		decayed = daemon_word(page, verdict == DECAYED_HERE ? "host" : "peer");
+	report->seen.decayed |= verdict == DECAYED_HERE;
 	note_kind(&report->seen, page, i);
 	if (report->json) {
-		add_difference(report->differences, page, i, verdict);
+		add_difference(report->differences, page, i, decayed);
 		return;
 	}
 	print_difference(page, i);
-	print_verdict(page, verdict);
+	print_verdict(decayed);
 }
 
 void verification_end(struct verification_report *report, const char *unit, const struct vt_kv *end)

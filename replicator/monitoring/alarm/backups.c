@@ -95,11 +95,11 @@ enum alarm_answer alarm_backup_missing(struct alarm_case *c)
 enum alarm_answer alarm_hashes_in_doubt(struct alarm_case *c)
 {
 	const struct status_backups *b = backups_of(c->unit);
-	const struct vt_outcome *doubt = status_outcome(b, VT_DOUBT);
-	if (!doubt) {
+	const struct vt_outcome *doubt = &b->last[VT_DOUBT];
+	if (!doubt->text[0]) {
 		alarm_append_text(&c->event, "Both copies of %s have been compared.",
 				  c->unit->name);
-		return b->last[VT_VERIFIED].time ? ALARM_NO : ALARM_UNKNOWN;
+		return doubt->time ? ALARM_NO : ALARM_UNKNOWN;
 	}
 	c->delay = ALARM_QUICK;
 	VT_SHELL_TO(c->event.command, sizeof c->event.command, "vmtwin", "verify", b->unit);

@@ -109,6 +109,7 @@ void status_backups_put(const struct status_backups *b, int64_t now, struct json
 		}
 		vt_json_bool(to, "overdue",
 			     status_backup_is_overdue(b, now) || status_night_is_overdue(b, now));
+		vt_json_bool(to, "in_doubt", b->last[VT_DOUBT].text[0]);
 		vt_json_bool(to, "repository_alarm", status_repository_problem(b) != NULL);
 	}
 	vt_json_bool(to, "drills_scheduled", b->drills);
@@ -206,8 +207,8 @@ static void print_backup(FILE *out, const struct status_backups *b, int64_t now)
 
 static void print_doubt(FILE *out, const struct status_backups *b, int64_t now)
 {
-	const struct vt_outcome *doubt = status_outcome(b, VT_DOUBT);
-	if (!doubt)
+	const struct vt_outcome *doubt = &b->last[VT_DOUBT];
+	if (!doubt->text[0])
 		return;
 	fprintf(out, "hashes of %s: IN DOUBT since ", b->unit);
 	print_time(out, doubt->time, now);

@@ -97,25 +97,52 @@ static void a_doubt_has_all_read_once(void **)
 	assert_int_equal(hashing.done, 0);
 }
 
+static struct segment found;
+
 static enum hashing_verdict verdict_on(uint64_t segment)
 {
-	return hashing_judge(&hashing, "my disk", segment * STORE_SEGMENT,
-			     segment * STORE_SEGMENT + 9);
+	return hashing_judge(&hashing, "my disk", segment * STORE_SEGMENT + 9, &found);
 }
 
-/* The nightly hashing may have come before the verification. */
+/* The nightly hashing, and a write beside the decayed bytes, may come before the verification. */
 static void a_verification_learns_of_decay(void **)
 {
 	put(STORE_SEGMENT, "decayed");
 	back_up((struct hashing){.reads_all = true});
+	guest_writes(STORE_SEGMENT + 99, "written");
+	back_up((struct hashing){.is_in_doubt = true});
 	put(2 * STORE_SEGMENT, "decayed");
 	guest_writes(3 * STORE_SEGMENT, "written");
-	hash((struct hashing){});
+	hash((struct hashing){.is_in_doubt = true});
 	assert_int_equal(verdict_on(0), HASHING_INTACT);
 	assert_int_equal(verdict_on(1), HASHING_STRAYED);
 	assert_int_equal(verdict_on(2), HASHING_STRAYED);
 	assert_int_equal(verdict_on(3), HASHING_UNKNOWN);
-	assert_int_equal(hashing_judge(&hashing, "vm.xml", 0, 1), HASHING_UNKNOWN);
+	assert_int_equal(hashing_judge(&hashing, "vm.xml", 0, &found), HASHING_UNKNOWN);
+	back_up((struct hashing){});
+	back_up((struct hashing){});
+	assert_int_equal(verdict_on(1), HASHING_INTACT);
+}
+
+/* A hash from after the verification's begin may be that of the repair. */
+static void the_other_host_recalls_only_earlier_hashes(void **)
+{
+	struct segment then;
+	assert_int_equal(shell("ln -s source/files data"), 0);
+	view.shared->birth[0] = view_birth_at(VT_WORD("%s/my disk", view.directory));
+	back_up((struct hashing){});
+	const time_t hashed = view.moment;
+	for (uint64_t segment = 0; segment <= SEGMENTS; segment += SEGMENTS) {
+		uint64_t offset = segment * STORE_SEGMENT;
+		assert_int_equal(hashing_recall(home, "my disk", offset, hashed, &then),
+				 HASHING_UNKNOWN);
+		back_up((struct hashing){});
+		assert_int_equal(hashing_recall(home, "my disk", offset, view.moment + 1, &then),
+				 HASHING_INTACT);
+		assert_true(verdict_on(segment) == HASHING_INTACT && segment_equals(&then, &found));
+	}
+	assert_int_equal(hashing_recall(home, "vm.xml", 0, view.moment + 1, &then),
+			 HASHING_UNKNOWN);
 }
 
 int main(void)
@@ -130,6 +157,8 @@ int main(void)
 					    teardown),
 	    cmocka_unit_test_setup_teardown(strays_in_holes_are_found_at_once, setup, teardown),
 	    cmocka_unit_test_setup_teardown(a_doubt_has_all_read_once, setup, teardown),
+	    cmocka_unit_test_setup_teardown(the_other_host_recalls_only_earlier_hashes, setup,
+					    teardown),
 	    cmocka_unit_test_setup_teardown(a_verification_learns_of_decay, setup, teardown),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);

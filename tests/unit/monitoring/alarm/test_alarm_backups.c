@@ -167,7 +167,7 @@ static void a_doubt_lasts_until_a_verification(void **)
 	last_has("vmtwin verify vm2");
 	a_night_of_backups();
 	nothing_told();
-	record_outcome(1, VT_VERIFIED, 0);
+	backups[1].last[VT_DOUBT].text[0] = '\0';
 	pass_long(HOUR);
 	told_only("Both copies of vm2 have been compared");
 }
