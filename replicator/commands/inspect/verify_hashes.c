@@ -10,8 +10,8 @@
 #include "base/paths.h"
 #include "base/report/outcome.h"
 #include "base/text/shell.h"
-#include "cluster/errand/ask.h"
 #include "commands/inspect/verify.h"
+#include "commands/job/job.h"
 
 static void open_hashes(struct verification_hashes *h)
 {
