@@ -16,8 +16,11 @@ fill() { on "$host" dd if=/dev/urandom of="$vm_dir/a.raw" bs=1M count=96 conv=fs
 file_with_data() {
 	[ "$engine" = restic ] || { largest_file; return; }
 	local blob pack
-	blob=$(by_hand "$second" 'tree=$(restic snapshots --json | jq -r last.tree)
-		restic cat blob "$(restic cat blob "$tree" | jq -r .nodes[0].subtree)"' | jq -r '.nodes[] | select(.name == "a.raw").content[-3]')
+	blob=$(by_hand "$second" 'read -r id tree < <(restic snapshots --json | jq -r "last | .id + \" \" + .tree")
+		for name in segments "$(restic dump "$id" /segments.list | sed -n "s/ .* a.raw$//p")" 000000; do
+			tree=$(restic cat blob "$tree" | jq -er --arg name "$name" ".nodes[] | select(.name == \$name).subtree")
+		done
+		restic cat blob "$tree"' | jq -r '.nodes[] | select(.name | test("^0*\(48 * 1048576)-")).content[0]')
 	pack=$(by_hand "$second" "restic find --blob --show-pack-id $blob" | sed -n 's/^Object belongs to pack //p')
 	echo "$world/nas/restic/data/${pack::2}/$pack"
 }
