@@ -30,8 +30,8 @@ configure "borg = $repository" "keep = 1d"
 check "typed on the primary, the secondary saves" says 0 "saving the copy on $second" on "$primary" bash -ec "$(guide "What happens at night")"
 last=$(points | tail -n1)
 check "only its own old points are pruned" diff <(xargs -n1 <<<"$kept $first $last" | sort) <(by_hand "$second" "borg list --short" | sort)
-check "the point has the VM and the unit's file" by_hand "$second" "mkdir /srv/point && cd /srv/point && borg extract --sparse ::$last &&
-	cmp unit.conf /etc/vmtwin/units/vm1.conf && cmp files/vm1.xml $store/data/vm1.xml && qemu-img info files/$guest_image && rm -r /srv/point"
+check "the point has the VM and the unit's file" with_fetched "$second" borg "$last" \
+	"cmp unit.conf /etc/vmtwin/units/vm1.conf && cmp files/vm1.xml $store/data/vm1.xml && qemu-img info -f qcow2 files/$guest_image"
 
 check "status tells when the repository was read" says 0 "backup repository: all was read back" on "$second" vmtwin status
 need "six bytes rot, of data that the next backup needs too" rot_in_point "$second" "$last" unit.conf

@@ -11,13 +11,13 @@
 listed() { quiet_on host1 vmtwin backup --list --json "$@" | jq -r '.points[].name'; } # [UNIT]
 primary() { state_is host1 PRIM && echo host1 || echo host2; }
 newest() { points | tail -n 1; }
-# Saves a point's files again under an earlier date, and prints the new name.
+# Saves a point's files again, whole as in the formats 1 and 2, under an earlier date, and prints the new name.
 copy_point() { # POINT DAYS [NOTE]
 	local name script
 	name=${1%-*}-$(date -u -d "$2 days ago" +%Y%m%dT%H%M%SZ)
-	script="borg extract --sparse ::$1 && borg create --comment '${3:-}' ::$name files unit.conf"
-	[ "$engine" = borg ] || script="restic -q restore --tag $1 --target . latest && restic -q backup --tag good,$name${3:+,$3} files unit.conf"
-	by_hand host1 "mkdir /srv/point && cd /srv/point && $script && rm -r /srv/point" >&2 && echo "$name"
+	script="borg create --comment '${3:-}' ::$name files unit.conf"
+	[ "$engine" = borg ] || script="restic -q backup --tag good,$name${3:+,$3} files unit.conf"
+	with_fetched host1 "$engine" "$1" "$script" >&2 && echo "$name"
 }
 delete_point() { # POINT
 	if [ "$engine" = borg ]; then by_hand host1 "borg delete ::$1"; else by_hand host1 "restic forget \$(restic snapshots --tag $1 --json | jq -r '.[].id')"; fi

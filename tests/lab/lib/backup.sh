@@ -48,6 +48,18 @@ by_hand() {
 		export RESTIC_PASSWORD_FILE=/etc/vmtwin/backup.password RESTIC_REPOSITORY=$1 PATH=/usr/local/bin:$PATH
 		eval "$2"' - $repository "$2"
 }
+restore_guide() { # SECTION NUMBER: the commands of that block
+	awk -v want="## $1" -v number="$2" '/^## / { inside = $0 == want } inside && /^    / { count += !was } { was = /^    / }
+		inside && count == number && sub(/^    /, "")' "$repo/docs/guide/RESTORE.md"
+}
+# Fetches a point into /srv/restored with the engine alone, and puts its disks together as the guide says. COMMAND then runs there.
+with_fetched() { # HOST borg|restic POINT COMMAND
+	local fetch="borg extract --sparse ::$3"
+	[ "$2" = borg ] || fetch="restic -q restore --tag good,$3 --target . latest"
+	by_hand "$1" "rm -rf /srv/restored; mkdir /srv/restored; cd /srv/restored; $fetch
+		if [ -d segments ]; then $(restore_guide 'Without vmtwin' 3); fi
+		[ ! -e segments.list ]; $4 || exit; rm -r /srv/restored"
+}
 
 largest_file() { find "$world/nas/${repository##*/}/data" -type f -printf '%s %p\n' | sort -n | tail -n 1 | cut -d' ' -f2; }
 rot() { printf rotten | dd of="$1" bs=1 seek="${2:-$(($(stat -c %s "$1") / 2))}" conv=notrunc status=none; } # FILE [OFFSET]
@@ -72,13 +84,13 @@ has_points() { # COUNT [HOST]
 	[ "$(grep -c . <<<"$all")" = "$1" ] || { echo "the points are: $all"; return 1; }
 }
 
-# Starts a backup on that host, and returns when it has read a part of the VM.
-backup_begins() { # HOST
+# Starts a backup on that host, and returns when it has read a part of the VM. That needs data which the last backup does not have.
+backup_begins() { # HOST [copying|hashing]
 	rm -f "$world/backup.code"
 	: >"$world/backup.out"
 	on "$1" bash -c 'setsid bash -c "vmtwin backup vm1 & echo \$! >/run/world/backup.pid; wait \$!; echo \$? >/run/world/backup.code" \
 		>/run/world/backup.out 2>&1 </dev/null &'
-	wait_for 120 grep -qE 'copying, [1-9][0-9]?%' "$world/backup.out" || { cat "$world/backup.out"; return 1; }
+	wait_for 120 grep -qE "${2:-copying}, [1-9][0-9]?%" "$world/backup.out" || { cat "$world/backup.out"; return 1; }
 }
 backup_ends() { # CODE TEXT
 	wait_for 180 test -s "$world/backup.code"

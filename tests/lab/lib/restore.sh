@@ -29,8 +29,7 @@ has_gone_back() { not nothing_lost; }
 
 # The commands of a block of the guide, with this site's names.
 block() { # SECTION NUMBER
-	awk -v want="## $1" -v number="$2" '/^## / { inside = $0 == want } inside && /^    / { count += !was } { was = /^    / }
-		inside && count == number && sub(/^    /, "")' "$repo/docs/guide/RESTORE.md" |
+	restore_guide "$1" "$2" |
 		sed -E "s#(ssh://|sftp:)vms@nas.*#$repository#; s/POINT/$point/; s/20260131T010000Z/${point##*-}/; s/before-restore-TIME/${kept##*/}/"
 }
 # On a terminal, by somebody who confirms, and who knows the repository's password.
