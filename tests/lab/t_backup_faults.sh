@@ -7,13 +7,17 @@
 # shellcheck source=SCRIPTDIR/lib/backup.sh
 . "$test_home/lib/backup.sh"
 
-readonly extra_mib=64 all_faults="killed full power_cuts append_only corosync_ends"
+readonly extra_mib=64 changed_mib=48 all_faults="killed full power_cuts append_only corosync_ends"
 declare -rA some_faults=([borg]="killed power_cuts" [restic]="full corosync_ends") # of the short form
 slowly() { configure "$engine = ${1:-$repository}" "rate_mib = 4" "${@:2}"; }
-strikes() { # WHAT [REPOSITORY [LINE...]]
+change_data() { on "$(vm_host)" dd if=/dev/urandom of="$vm_dir/changing" bs=1M count=$changed_mib conv=notrunc,fsync status=none; }
+# A backup reads only what the last good one lacks.
+strikes() { # WHAT [REPOSITORY [LINE...]]; $phase: when, if not while it copies
 	what="$engine, $1" second=$(second) starts=$(boots)
+	[ "$changed_after" = "$count" ] || need "$what: the VM has new data" change_data
+	changed_after=$count
 	slowly "${@:2}"
-	need "$what: a backup runs" backup_begins "$second"
+	need "$what: a backup runs" backup_begins "$second" "${phase:-}"
 }
 saves() { # HOST [REPOSITORY [LINE...]]
 	configure "$engine = ${2:-$repository}" "${@:3}"
@@ -33,6 +37,10 @@ no_engine() { denies quiet_on "$second" pgrep -r R,S,D,T -x "$engine"; }
 is_locked() { compgen -G "$world/nas/vms/lock.exclusive/*" || compgen -G "$world/nas/vms/locks/*"; }
 
 killed() {
+	phase=hashing strikes "the view's process is killed during the hashing"
+	kill_child "$second" vmtwin-view
+	check "$what: it fails" backup_ends 1 "view"
+
 	strikes "the reader is killed"
 	kill_child "$second" "$engine"
 	check "$what: it fails" backup_ends 1 "signal 9"
@@ -105,7 +113,7 @@ power_cuts() {
 	before=$(stored_kib)
 	saves "$(second)" "$repository" "keep = all"
 	added=$((($(stored_kib) - before) / 1024))
-	check "$what: it adds $added MiB to $((before / 1024))" test $added -lt $extra_mib
+	check "$what: it adds $added MiB to $((before / 1024))" test $added -lt $((changed_mib + extra_mib / 4))
 }
 
 # The turn ends with corosync, so the other host could begin to write. Nobody is fenced, so only vmtwin can stop the engine.
@@ -190,15 +198,12 @@ restic_prunes() {
 }
 
 is_whole() {
-	local get
-	get="borg extract ::$(points | tail -n1) && borg check"
-	[ "$engine" = borg ] || get="restic restore latest --tag good --target . && restic check"
-	by_hand "$(second)" "mkdir /srv/point && cd /srv/point && $get && cmp files/extra $store/data/extra && rm -r /srv/point"
+	with_fetched "$(second)" "$engine" "$(points | tail -n1)" "$engine check && cmp files/extra $store/data/extra"
 }
 
 need "data that does not change" on "$(vm_host)" dd if=/dev/urandom of="$vm_dir/extra" bs=1M count=$extra_mib conv=fsync status=none
 for engine in ${VT_PARTS:-borg restic}; do
-	what=$engine count=0
+	what=$engine count=0 changed_after=''
 	need "a share" nas_begins
 	configure "$engine = $repository"
 	need "$engine: a repository" on host1 vmtwin backup --init

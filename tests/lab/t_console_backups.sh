@@ -24,6 +24,7 @@ back_up() {
 	check "back up now" clicks "Back up now: vm1" "vmtwin backup vm1"
 	check "the page has it, and its point" eval 'page sees dd "on $(second), in" && page sees .points Restore'
 	check "and when the repository was read" page sees dd "all of the repository has been read"
+	need "new data" on "$(vm_host)" dd if=/dev/urandom of="$vm_dir/new.raw" bs=1M count=8 conv=fsync status=none
 	configure "borg = $repository" "rate_mib = 1"
 	check "a slow one shows its progress" eval 'page ask "Back up now: vm1" && page press "#run" && page close && page sees .resync "Backup on host.: [0-9]+%"'
 	looks_well backup-runs
