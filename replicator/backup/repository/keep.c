@@ -72,16 +72,38 @@ static void keep_periods(const struct pruning *g, GPtrArray *series, enum backup
 		g_hash_table_add(kept, series->pdata[0]);
 }
 
-/* Frequent points fill no period, so they displace none that was made at night or by hand. */
-static void keep_series(const struct pruning *g, bool with_doubtful)
+enum series_flags { WITH_DOUBTFUL = 1, WITH_STAND_INS = 2 };
+
+/* Returns the points that `keep` is applied to. A stand-in is the last one of a day that has only
+ * frequent ones. */
+static GPtrArray *series_of(const struct pruning *g, unsigned flags)
 {
-	g_autoptr(GPtrArray) series = g_ptr_array_new();
-	g_autoptr(GHashTable) kept = g_hash_table_new(NULL, NULL);
+	GPtrArray *series = g_ptr_array_new();
+	char day[PERIOD_TEXT], last_day[PERIOD_TEXT] = "";
 	for (size_t i = 0; i < g->points->count; i++) {
 		struct backup_point *p = &g->points->point[i];
-		if (!is_subject(g, p) || p->frequent || (p->doubtful && !with_doubtful))
+		if (!is_subject(g, p) || (p->doubtful && !(flags & WITH_DOUBTFUL)) ||
+		    (p->frequent && !(flags & WITH_STAND_INS)))
 			continue;
-		g_ptr_array_add(series, p);
+		name_period(BACKUP_DAYS, p->moment, day);
+		const struct backup_point *last = NULL;
+		if (strcmp(day, last_day) == 0)
+			last = series->pdata[series->len - 1];
+		memcpy(last_day, day, sizeof day);
+		if (last && last->frequent)
+			series->pdata[series->len - 1] = p;
+		else if (!last || !p->frequent)
+			g_ptr_array_add(series, p);
+	}
+	return series;
+}
+
+static void keep_series(const struct pruning *g, unsigned flags)
+{
+	g_autoptr(GPtrArray) series = series_of(g, flags);
+	g_autoptr(GHashTable) kept = g_hash_table_new(NULL, NULL);
+	for (unsigned i = 0; i < series->len; i++) {
+		struct backup_point *p = series->pdata[i];
 		if (p->moment > g->now - RECENT_S)
 			g_hash_table_add(kept, p);
 	}
@@ -133,15 +155,19 @@ static void keep_doubters(struct backup_points *points)
 	}
 }
 
-/* A doubtful point may be the right one, or useless. So `keep` is met with them and without. */
+/*
+ * A doubtful point may be the right one, or useless, and a stand-in must displace no point that was
+ * made at night or by hand. So `keep` is met with them and without.
+ */
 void backup_mark_expired(struct backup_points *points, const struct backup_conf *conf,
 			 const struct backup_vm *vm, time_t now)
 {
 	const struct pruning g = {points, conf, vm, now};
 	for (struct backup_point *p = points->point; p < points->point + points->count; p++)
 		p->expired = is_subject(&g, p);
-	keep_series(&g, true);
-	keep_series(&g, false);
+	keep_series(&g, 0);
+	keep_series(&g, WITH_DOUBTFUL);
+	keep_series(&g, WITH_STAND_INS);
 	keep_frequent(&g);
 	keep_doubters(points);
 }

@@ -155,29 +155,48 @@ static void thinning_touches_only_frequent_backups(void **)
 
 static void the_newest_backup_stays_however_old(void **)
 {
-	struct backup_point point[2];
+	struct backup_point point[3];
 	struct backup_points p = {.point = point};
 	assert_int_equal(parse(""), 0);
-	add(&p, NOW - 9 * DAY, true);
-	add(&p, NOW - 8 * DAY, true);
+	add(&p, NOW - 8 * DAY, false);
+	add(&p, NOW - 8 * DAY + HOUR, true);
+	add(&p, NOW - 8 * DAY + 2 * HOUR, true);
 	prune(&p, NOW);
-	assert_true(p.count == 1 && point[0].moment == NOW - 8 * DAY);
+	assert_true(p.count == 2 && point[1].moment == NOW - 8 * DAY + 2 * HOUR);
+}
+
+static void a_day_without_a_nightly_backup_keeps_its_last(void **)
+{
+	struct backup_point point[6];
+	struct backup_points p = {.point = point};
+	assert_int_equal(parse("keep = 3d"), 0);
+	add(&p, NOW - 9 * DAY, false);
+	add(&p, NOW - 6 * DAY, true);
+	add(&p, NOW - 5 * DAY, true);
+	add(&p, NOW - 4 * DAY, true);
+	add(&p, NOW - 4 * DAY + HOUR, true);
+	add(&p, NOW, false);
+	prune(&p, NOW);
+	assert_true(p.count == 4 && point[0].moment == NOW - 9 * DAY);
+	assert_true(point[1].moment == NOW - 5 * DAY && point[2].moment == NOW - 4 * DAY + HOUR);
 }
 
 static void a_doubtful_backup_displaces_none_and_keeps_its_mark(void **)
 {
-	struct backup_point point[6];
+	struct backup_point point[7];
 	struct backup_points p = {.point = point};
 	assert_int_equal(parse("keep = 2d"), 0);
 	add(&p, NOW - 7 * DAY, false);
 	add(&p, NOW - 6 * DAY, false);
 	add(&p, NOW - 5 * DAY, false);
 	add(&p, NOW - 4 * DAY, false);
-	add(&p, NOW - 3 * DAY, true)->doubts = (struct backup_doubt){NOW - 6 * DAY, NOW - 4 * DAY};
+	add(&p, NOW - 4 * DAY + HOUR, true)->doubts =
+	    (struct backup_doubt){NOW - 6 * DAY, NOW - 4 * DAY};
+	add(&p, NOW - 4 * DAY + 2 * HOUR, true);
 	add(&p, NOW, false);
 	prune(&p, NOW);
 	backup_mark_doubtful(&p);
-	assert_int_equal(p.count, 4);
+	assert_int_equal(p.count, 5);
 	assert_true(point[0].moment == NOW - 6 * DAY && !point[0].doubtful);
 	assert_true(point[1].moment == NOW - 4 * DAY && point[1].doubtful);
 }
@@ -190,6 +209,7 @@ int main(void)
 	    cmocka_unit_test(a_receipt_confirms_only_its_snapshot),
 	    cmocka_unit_test(thinning_touches_only_frequent_backups),
 	    cmocka_unit_test(the_newest_backup_stays_however_old),
+	    cmocka_unit_test(a_day_without_a_nightly_backup_keeps_its_last),
 	    cmocka_unit_test(a_doubtful_backup_displaces_none_and_keeps_its_mark),
 	};
 	setenv("TZ", "UTC", 1);
