@@ -11,6 +11,15 @@ static bool is_named(const struct backup_point *p, const char *what)
 	       (strlen(what) >= UUID_SHOWN && g_str_has_prefix(p->uuid, what));
 }
 
+/* For a person, a backup and its receipt are one. */
+static bool is_receipt_of_another(const struct backup_points *points, const struct backup_point *p)
+{
+	for (size_t i = 0; p->confirms[0] && i < points->count; i++)
+		if (strcmp(points->point[i].id, p->confirms) == 0)
+			return true;
+	return false;
+}
+
 static enum exit_code give_up_missing(struct backup *b, bool yes)
 {
 	struct vt_fail fail = {};
@@ -33,7 +42,7 @@ static const char *print_named(const struct backup_points *points, const char *w
 {
 	const char *unit = NULL;
 	for (const struct backup_point *p = points->point; p < points->point + points->count; p++) {
-		if (!is_named(p, what))
+		if (!is_named(p, what) || is_receipt_of_another(points, p))
 			continue;
 		if (!unit)
 			puts("These backups would be deleted for good:");
@@ -86,7 +95,8 @@ enum exit_code backup_delete_named(struct backup *b, const char *what, bool yes)
 		if (backup_check_may_continue(b, false, &fail) < 0 ||
 		    backup_delete(r, p, &fail) < 0)
 			return vt_error(EX_FAILED, "%s was not deleted: %s", p->name, fail.text);
-		printf("%s is deleted\n", p->name);
+		if (!is_receipt_of_another(&r->points, p))
+			printf("%s is deleted\n", p->name);
 	}
 	if (b->reading.damage > VT_DAMAGE_HEALED || r->unopened)
 		puts("the space is freed when the repository is no longer damaged");
