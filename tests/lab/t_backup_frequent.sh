@@ -17,7 +17,7 @@ five_minutes_pass() { on_both rm -f /run/vmtwin/vm1.hashed; }
 interval_has_time_left() { (($(date +%s) % 300 < 240)); }
 snapshots() { by_hand host1 "restic snapshots --no-lock --json" | jq -r "$1"; } # FILTER
 old_point() { # AGE NOTE
-	by_hand host1 "restic -q backup --host $series --tag $series-$(date -ud "-$1" +%Y%m%dT%H%M%SZ),good,format=3,uuid=$uuid$2 /etc/hostname"
+	by_hand host1 "restic -q backup --host $series --tag $series-$(date -ud "$1" +%Y%m%dT%H%M%SZ),good,format=3,uuid=$uuid$2 /etc/hostname"
 }
 
 use_engine restic
@@ -43,12 +43,14 @@ check "vm1 is saved meanwhile" says 0 "saved as" timers_fire
 check "... before that has ended" denies grep "saved as" "$world/vm2.out"
 check "... and is listed" are_equal "$(kinds)" "frequent frequent"
 check "... by its receipt" are_equal "$(snapshots '[.[].tags[] | select(startswith("confirms="))] | length')" 1
+need "the guide's way to fetch it by hand" by_hand host1 "id=\$($(block 'Without vmtwin' 2 | sed -n 2p) --no-lock | grep -o 'confirms=[0-9a-f]*') &&
+	restic ls --no-lock \${id#*=} | grep -x /segments.list"
 wait $long
 check "the long one is good too" grep "saved as" "$world/vm2.out"
 
 series=$(points | tail -n 1) uuid=$(virsh_on "$(vm_host)" domuuid vm1)
 series=${series%-*}
-need "old backups" eval 'old_point 4days ,frequent && old_point 3days && old_point 30hours ,frequent'
+need "old backups" eval 'old_point "4 days ago 11:00" ,frequent && old_point "4 days ago 12:00" && old_point "30 hours ago" ,frequent'
 configure "restic = $repository" "$every" "skip = vm2"
 five_minutes_pass
 need "a frequent backup" timers_fire

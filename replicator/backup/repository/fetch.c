@@ -73,11 +73,10 @@ static int fetch_files(const struct backup_repository *r, const struct backup_po
 		       const char *directory, struct vt_fail *fail)
 {
 	struct engine_call call = {.repository = r, .directory = directory};
-	if (r->conf.engine == BACKUP_BORG) {
-		call.words = ARGV("extract", "--bypass-lock", "--sparse", "--exclude",
-				  ("pp:" SEGMENTS_FOLDER), VT_WORD("::%s", point->id));
+	call.words = ARGV("extract", "--bypass-lock", "--sparse", "--exclude",
+			  ("pp:" SEGMENTS_FOLDER), VT_WORD("::%s", point->id));
+	if (r->conf.engine == BACKUP_BORG)
 		return engine_run(&call, fail);
-	}
 	call.words = ARGV("restore", "--sparse", "--help");
 	bool knows_holes = engine_run(&call, NULL) != -EIO;
 	if (!knows_holes && point->format < BACKUP_FIRST_SEGMENTED)

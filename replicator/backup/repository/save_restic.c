@@ -38,7 +38,7 @@ static int write_receipt(struct backup_save *s, struct vt_fail *fail)
 {
 	char series[BACKUP_NAME_TEXT];
 	backup_series(series, s->point.site, s->point.unit);
-	const char *tags = VT_WORD("%s," UUID_NOTE "%s," CONFIRMS_NOTE "%s", s->point.name,
+	const char *tags = VT_WORD("receipt,%s," UUID_NOTE "%s," CONFIRMS_NOTE "%s", s->point.name,
 				   s->point.uuid, s->point.id);
 	return ENGINE_WRITE(s->repository, fail,
 			    ARGV("backup", "--quiet", "--force", "--host",

@@ -15,11 +15,10 @@
 #define ROUNDS 8
 #define PAUSE_MAX_MS 250
 
-static const char *const prefixes[] = {[CLAIM_OF_COMMAND] = "vmtwin-hold/",
-				       [CLAIM_OF_STEP] = "vmtwin-step/",
-				       [CLAIM_OF_BACKUP] = "vmtwin-backup/",
-				       [CLAIM_OF_FREQUENT] = "vmtwin-often/",
-				       [CLAIM_OF_READER] = "vmtwin-reader/"};
+static const char *const prefixes[] =
+    {[CLAIM_OF_COMMAND] = "vmtwin-hold/",  [CLAIM_OF_STEP] = "vmtwin-step/",
+     [CLAIM_OF_BACKUP] = "vmtwin-backup/", [CLAIM_OF_FREQUENT] = "vmtwin-often/",
+     [CLAIM_OF_WAITER] = "vmtwin-waiter/", [CLAIM_OF_READER] = "vmtwin-reader/"};
 
 void claim_name(char out[CLAIM_NAME_MAX], enum claim_kind kind, const char *unit, uint32_t number,
 		const char *holder)
@@ -158,6 +157,11 @@ static void mark(struct errand_group *group, enum claim_kind kind, const char *u
 void claim_mark_step(struct errand_group *step, const char *unit, const char *what)
 {
 	mark(step, CLAIM_OF_STEP, unit, what);
+}
+
+void claim_mark_waiter(struct errand_group *waiter, const char *what)
+{
+	mark(waiter, CLAIM_OF_WAITER, "", what);
 }
 
 void claim_mark_reader(struct errand_group *reader, const char *what)

@@ -42,6 +42,8 @@ int claim_take_backup(struct errand_group *claim, const char *holder, struct vt_
  */
 int claim_take_frequent(struct errand_group *claim, const char *unit, const char *holder,
 			struct vt_fail *fail);
+/* Marks `what` as waiting for the frequent backups to end, so that no new one begins. */
+void claim_mark_waiter(struct errand_group *waiter, const char *what);
 /* Marks the repository as being read by the job `what`, in the same way as a step marks its unit.
  */
 void claim_mark_reader(struct errand_group *reader, const char *what);
@@ -51,6 +53,7 @@ enum claim_kind {
 	CLAIM_OF_STEP,
 	CLAIM_OF_BACKUP,
 	CLAIM_OF_FREQUENT,
+	CLAIM_OF_WAITER,
 	CLAIM_OF_READER
 };
 /* Returns true if this holder certainly still has a claim of that kind; false also on errors. */

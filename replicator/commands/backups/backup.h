@@ -22,6 +22,7 @@ struct backup {
 	bool paired;			    /* the other host has been seen during this turn */
 	struct errand_group among_frequent; /* see claim_take_frequent() */
 	bool is_alone;			    /* no frequent backup runs beside this process */
+	bool has_waited_in_vain;	    /* for that, in this run */
 	struct backup_tick tick;
 	/* The state of the unit that is being saved: */
 	struct backup_save save;

@@ -94,6 +94,7 @@ static bool step(struct scheduler *s, const sigset_t *mask)
 		unit = next_due(s);
 	/* A check, pruning, and any backup with borg keep all others away. */
 	if (unit && vt_boottime_ns() >= s->next_ns &&
+	    claim_find(CLAIM_OF_WAITER, "", holder) != 1 &&
 	    claim_find(CLAIM_OF_FREQUENT, CLAIM_NO_UNIT, holder) != 1)
 		start(s, unit, mask);
 	return unit || g_hash_table_size(s->running) > 0;

@@ -121,6 +121,7 @@ int backup_hash_view(struct backup *b, const struct vt_unitconf *unit, bool save
 			      .store = unit->store,
 			      .night_began = backup_night_began(conf, b->view.moment),
 			      .doubt = doubt.time,
+			      .is_in_doubt = doubt.text[0],
 			      .reads_all = b->rereads,
 			      .on_progress = saves ? on_progress : NULL,
 			      .ctx = b};
@@ -164,15 +165,20 @@ static int view_and_hash(struct backup *b, const struct vt_unitconf *unit, struc
 enum exit_code backup_hash_only(struct backup *b, const struct vt_unitconf *unit)
 {
 	struct vt_fail fail = {};
-	if (b->repository.conf.engine == BACKUP_COMMAND || backup_stage_enter(b, unit->name) < 0)
+	if (b->repository.conf.engine == BACKUP_COMMAND)
 		return EX_DONE;
-	b->rereads = false;
+	mkdir(STAGES, 0700);
 	int lock = vt_try_lock_file(STAGES "/.hashing");
-	if (lock >= 0) {
+	if (lock >= 0 && backup_stage_enter(b, unit->name) == 0) {
+		b->rereads = false;
 		view_and_hash(b, unit, &fail);
-		close(lock);
+		backup_stage_leave(b);
+	} else if (!b->if_due && !b->frequent) {
+		job_print(&b->job, "it is not hashed now, because %s is busy with that or a backup",
+			  b->job.self);
 	}
-	backup_stage_leave(b);
+	if (lock >= 0)
+		close(lock);
 	if (fail.code)
 		return vt_error(EX_FAILED, "%s: the copy on %s was not hashed: %s", unit->name,
 				b->job.self, fail.text);

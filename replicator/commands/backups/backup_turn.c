@@ -16,7 +16,9 @@
 /* A host that has lost its turn stops its engine within this time. */
 #define LOST_TURN_MS 15000
 #define ALONE_MS (30 * 60 * 1000) /* for so long the night waits for frequent backups to end */
-#define ALONE_BY_HAND_MS 30000
+/* Whoever waits for frequent backups keeps new ones from beginning, for a part of each round. */
+#define PRECEDENCE_MS (2 * 60 * 1000)
+#define PRECEDENCE_ROUND_MS (10 * 60 * 1000)
 #define MAX_UNREPORTED_POLLS 5 /* vmtwind may be busy, or be restarted */
 
 static volatile sig_atomic_t interrupted;
@@ -108,23 +110,45 @@ static bool shares(const struct backup *b)
 	return b->repository.conf.engine == BACKUP_RESTIC;
 }
 
+static int take_claim(struct backup *b, enum claim_kind kind, struct vt_fail *fail)
+{
+	if (kind == CLAIM_OF_BACKUP)
+		return claim_take_backup(&b->job.claim, b->holder, fail);
+	const char *unit = b->frequent && shares(b) ? b->unit : "";
+	return claim_take_frequent(&b->among_frequent, unit, b->holder, fail);
+}
+
+/*
+ * Without precedence, backups that overlap would leave no gap. With precedence all the time, one
+ * long backup would hold up the others.
+ */
+static void claim_precedence(const struct backup *b, struct errand_group *waiter,
+			     uint64_t waited_ms)
+{
+	if (waited_ms % PRECEDENCE_ROUND_MS >= PRECEDENCE_MS)
+		errand_group_leave(waiter);
+	else if (!waiter->cpg)
+		claim_mark_waiter(waiter, b->holder);
+}
+
 /* Returns 1 if it has had to wait for the claim, 0 if not, or a negative errno. */
-static int await(struct backup *b, enum claim_kind kind, long limit_ms, struct vt_fail *fail)
+static int await(struct backup *b, enum claim_kind kind, uint64_t limit_ms, struct vt_fail *fail)
 {
 	char other[CLAIM_NAME_MAX];
-	const char *unit = b->frequent && shares(b) ? b->unit : "";
-	uint64_t end_ns = vt_boottime_in_ms(limit_ms);
+	struct errand_group waiter = {.cpg = NULL};
+	const uint64_t began_ns = vt_boottime_ns();
 	for (bool waited = false;; waited = true) {
 		struct vt_fail why = {};
-		int rc;
-		if (kind == CLAIM_OF_BACKUP)
-			rc = claim_take_backup(&b->job.claim, b->holder, &why);
-		else
-			rc = claim_take_frequent(&b->among_frequent, unit, b->holder, &why);
-		if (rc == 0)
+		int rc = take_claim(b, kind, &why);
+		uint64_t waited_ms = (vt_boottime_ns() - began_ns) / VT_NS_PER_MS;
+		if (rc != -EBUSY || waited_ms >= limit_ms || interrupted) {
+			errand_group_leave(&waiter);
+			if (rc < 0)
+				return vt_fail(fail, rc, "%s", why.text);
 			return waited;
-		if (rc != -EBUSY || vt_boottime_ns() >= end_ns || interrupted)
-			return vt_fail(fail, rc, "%s", why.text);
+		}
+		if (kind == CLAIM_OF_FREQUENT && !b->frequent)
+			claim_precedence(b, &waiter, waited_ms);
 		if (!waited && claim_find(kind, "", other) == 1)
 			job_print(&b->job, "waiting for %s", other);
 		poll(NULL, 0, JOB_POLL_MS);
@@ -171,9 +195,14 @@ int backup_take_turn_to_save(struct backup *b, const char *name, struct vt_fail 
 
 bool backup_be_alone(struct backup *b)
 {
-	long limit_ms = b->if_due ? ALONE_MS : ALONE_BY_HAND_MS;
-	if (!b->is_alone && !b->frequent)
-		b->is_alone = await(b, CLAIM_OF_FREQUENT, limit_ms, NULL) >= 0;
+	uint64_t limit_ms = b->if_due ? ALONE_MS : PRECEDENCE_MS;
+	if (b->is_alone || b->frequent)
+		return b->is_alone;
+	b->is_alone = await(b, CLAIM_OF_FREQUENT, b->has_waited_in_vain ? 0 : limit_ms, NULL) >= 0;
+	b->has_waited_in_vain = !b->is_alone;
+	if (!b->is_alone)
+		job_print(&b->job, "a long frequent backup still runs, so checking and pruning are "
+				   "left to the next night");
 	return b->is_alone;
 }
 

@@ -8,24 +8,37 @@
 #include "base/report/task.h"
 #include "commands/backups/backup.h"
 
-static void record(struct backup *b, enum vt_outcome_kind kind, time_t when, const char *why)
+static struct vt_outcome outcome_of(const struct backup *b, time_t when, const char *why)
 {
 	struct vt_outcome o = {.time = when, .seconds = backup_took_s(b)};
-	snprintf(o.text, sizeof o.text, "%s", why);
-	backup_record(b, b->unit, kind, o);
+	g_strlcpy(o.text, why, sizeof o.text);
+	return o;
 }
 
-static bool is_recorded(const struct backup *b)
-{
-	return backup_is_fresh(&b->repository.conf, backup_last_good(b->job.subject), time(NULL));
-}
-
-/* The record of a unit with frequent backups may be that of one of them. */
+/* The last good backup of a unit may be a frequent one. */
 bool backup_is_done_tonight(const struct backup *b)
 {
 	const struct backup_conf *conf = &b->repository.conf;
-	return is_recorded(b) &&
-	       (conf->engine == BACKUP_COMMAND || backup_conf_every_s(conf, b->job.subject) == 0);
+	struct vt_outcome nightly;
+	time_t last = backup_last_good(b->job.subject);
+	if (vt_outcome_load(b->job.subject, VT_NIGHTLY_BACKUP, &nightly))
+		last = MIN(last, nightly.time);
+	return backup_is_fresh(conf, last, time(NULL));
+}
+
+/* Before the first frequent backup, the last good one was the nightly one, or that was due. */
+static void record_good(struct backup *b, struct vt_outcome good)
+{
+	struct vt_outcome nightly;
+	if (!b->frequent) {
+		backup_record(b, b->unit, VT_NIGHTLY_BACKUP, good);
+	} else if (!vt_outcome_load(b->unit, VT_NIGHTLY_BACKUP, &nightly)) {
+		nightly.time = backup_last_good(b->unit);
+		if (!nightly.time)
+			nightly.time = backup_night_began(&b->repository.conf, good.time) - 1;
+		backup_record(b, b->unit, VT_NIGHTLY_BACKUP, nightly);
+	}
+	backup_record(b, b->unit, VT_GOOD_BACKUP, good);
 }
 
 /*
@@ -47,8 +60,8 @@ static bool has_fresh_point(struct backup *b)
 		    backup_is_fresh(&b->repository.conf, p->moment, time(NULL)))
 			fresh = p;
 	}
-	if (fresh && !is_recorded(b))
-		backup_record(b, b->unit, VT_GOOD_BACKUP, backup_outcome_of(fresh));
+	if (fresh && !backup_is_done_tonight(b))
+		record_good(b, backup_outcome_of(fresh));
 	return fresh || backup_is_done_tonight(b);
 }
 
@@ -110,8 +123,11 @@ static void prune(struct backup *b)
 /* This host may still be hashing the unit, as the one that did not save it until now. */
 static int await_stage(struct backup *b, struct vt_fail *fail)
 {
-	int rc;
-	while ((rc = backup_stage_enter(b, b->unit)) == -EWOULDBLOCK) {
+	int rc = backup_stage_enter(b, b->unit);
+	if (rc == -EWOULDBLOCK)
+		job_print(&b->job, "waiting until %s has ended its last hashing or backup of it",
+			  b->job.self);
+	for (; rc == -EWOULDBLOCK; rc = backup_stage_enter(b, b->unit)) {
 		if (backup_check_may_continue(b, true, fail) < 0)
 			return fail->code;
 		poll(NULL, 0, JOB_POLL_MS);
@@ -204,9 +220,9 @@ static enum exit_code use_turn(struct backup *b, const struct vt_unitconf *unit)
 	/* The VM may have been deleted meanwhile, and another one may get its name. */
 	bool is_still_there = strcmp(backup_vm_of(b->unit).uuid, vm.uuid) == 0;
 	if (is_still_there && rc == 0)
-		record(b, VT_GOOD_BACKUP, b->save.point.moment, b->lack);
+		record_good(b, outcome_of(b, b->save.point.moment, b->lack));
 	else if (is_still_there)
-		record(b, VT_FAILED_BACKUP, time(NULL), fail.text);
+		backup_record(b, b->unit, VT_FAILED_BACKUP, outcome_of(b, time(NULL), fail.text));
 	if (rc < 0)
 		return backup_failed(b, fail.text);
 	print_saved(b);

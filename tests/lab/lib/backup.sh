@@ -84,6 +84,10 @@ has_points() { # COUNT [HOST]
 	[ "$(grep -c . <<<"$all")" = "$1" ] || { echo "the points are: $all"; return 1; }
 }
 
+# A backup by hand does not wait for the other host's hashing.
+is_hashed() { denies quiet_on "$1" pgrep -f 'vmtwin backup --hash'; } # HOST
+both_have_hashed() { wait_for 300 is_hashed host1 && wait_for 300 is_hashed host2; }
+
 # Starts a backup on that host, and returns when it has read a part of the VM. That needs data which the last backup does not have.
 backup_begins() { # HOST [copying|hashing]
 	rm -f "$world/backup.code"

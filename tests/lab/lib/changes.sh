@@ -23,6 +23,4 @@ guest_changes() { # VALUE OFFSET_KIB LENGTH_KIB
 }
 backup_has_the_disk() { on "$(second)" vmtwin view vm1 --backup "$@" -- qemu-img compare -f qcow2 -F raw vdb /run/world/data.raw </dev/null; } # [POINT]
 
-is_hashed() { denies quiet_on "$1" pgrep -f 'vmtwin backup --hash'; } # HOST
-both_have_hashed() { wait_for 300 is_hashed host1 && wait_for 300 is_hashed host2; }
 kib_read_by() { awk '{ print int($3 / 2) }' "/sys/block/$(basename "$(<"$lab_dir/hosts/$1/loop")")/stat"; } # HOST: from its disk
