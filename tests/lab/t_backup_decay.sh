@@ -6,24 +6,12 @@
 # shellcheck source=SCRIPTDIR/lib/changes.sh
 . "$test_home/lib/changes.sh"
 
-offset_in_image() { # of the guest's byte at MIB
-	on "$(vm_host)" qemu-img map -U --output=json "$data_image" |
-		jq -e --argjson at $(($1 << 20)) '.[] | select(.start <= $at and $at < .start + .length) | .offset + $at - .start'
-}
-decays() { # HOST MIB
-	printf decayed | on "$1" dd of="$store/data/${data_image##*/}" bs=1 seek="$(offset_in_image "$2")" conv=notrunc,fsync,nocreat status=none
-}
-# Only that command has the later time.
-in_a_week() { # HOST WORD...
-	echo $((7 * 86400)) >"$world/clock.$1"
-	on "$1" env LD_PRELOAD=/run/world/clockshift.so vmtwin "${@:2}" </dev/null
-}
 is_doubtful() { quiet_on host1 vmtwin backup --list vm1 --json | jq -e --arg name "$1" '.points[] | select(.name == $name).doubtful'; } # POINT
 is_right_or_doubtful() { is_doubtful "$1" || backup_has_the_disk "$1"; }                                                                # POINT
 
 the_primary_decays() {
-	need "the primary's copy decays" decays "$(vm_host)" 50
-	need "its hashing finds that" says 0 "copy on $(vm_host) has changed" in_a_week "$(vm_host)" backup --hash vm1
+	need "the primary's copy decays" store_changes "$(vm_host)" 50 decayed
+	need "its hashing finds that" says 0 "copy on $(vm_host) has changed" later $week_s "$(vm_host)" backup --hash vm1
 	need "the guest writes beside that place" guest_changes 7 $((50 * 1024 + 4)) 4
 	need "the primary hashes again" job "$(vm_host)" backup --hash vm1
 	job "$(vm_host)" verify vm1 >"$world/said" 2>&1
@@ -35,16 +23,16 @@ the_primary_decays() {
 the_secondary_decays() {
 	need "a backup" job "$(second)" backup vm1
 	need "the other host has hashed too" both_have_hashed
-	need "the secondary's copy decays" decays "$(second)" 20
+	need "the secondary's copy decays" store_changes "$(second)" 20 decayed
 	need "one more backup" job "$(second)" backup vm1
-	need "its hashing finds that" says 0 "copy on $(second) has changed" in_a_week "$(second)" backup --hash vm1
+	need "its hashing finds that" says 0 "copy on $(second) has changed" later $week_s "$(second)" backup --hash vm1
 	check "the list has the doubt at once, as the alarm says" is_doubtful "$(points | tail -n 1)"
-	need "the next backup" in_a_week "$(second)" backup vm1
+	need "the next backup" later $week_s "$(second)" backup vm1
 	point=$(points | tail -n 1)
 	need "the other host has hashed too" both_have_hashed
-	need "the advised verification" says 2 "the copy on $(second) has probably decayed" job "$(vm_host)" verify vm1
+	need "the advised verification" says 2 "the copy on $(second) has decayed" job "$(vm_host)" verify vm1
 	need "green" becomes_green
-	need "a backup after it" in_a_week "$(second)" backup vm1
+	need "a backup after it" later $week_s "$(second)" backup vm1
 	check "the backup of the decayed copy is right, or marked" is_right_or_doubtful "$point"
 }
 

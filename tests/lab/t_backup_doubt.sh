@@ -8,20 +8,6 @@
 # shellcheck source=SCRIPTDIR/lib/outcomes.sh
 . "$test_home/lib/outcomes.sh"
 
-readonly week_s=$((7 * 86400))
-
-offset_in_image() { # of the guest's byte at MIB
-	on "$(vm_host)" qemu-img map -U --output=json "$data_image" |
-		jq -e --argjson at $(($1 << 20)) '.[] | select(.start <= $at and $at < .start + .length) | .offset + $at - .start'
-}
-store_changes() { # HOST MIB TEXT
-	printf %s "$3" | on "$1" dd of="$store/data/${data_image##*/}" bs=1 seek="$(offset_in_image "$2")" conv=notrunc,fsync,nocreat status=none
-}
-# Only that command has the later time.
-later() { # SECONDS HOST WORD...
-	echo "$1" >"$world/clock.$2"
-	on "$2" env LD_PRELOAD=/run/world/clockshift.so vmtwin "${@:3}" </dev/null
-}
 doubtful() { quiet_on host1 vmtwin backup --list vm1 --json | jq -r '[.points[].doubtful] | join(" ")'; }
 
 a_write_is_missed() {

@@ -100,9 +100,9 @@ static void set_environment(const struct engine_call *c, const char *pair)
  *
  * An engine removes a lock only if the lock has this host's name and its process is gone. After a
  * power cut the other host's lock would stay, and an old process id may be in use again. But a pair
- * removes locks only with the one engine that writes (backup/repository/save.h), so every lock of
- * the pair that this one finds is stale. Hence both hosts lock under one name, and an engine that
- * checks locks sees no other process. Locks of anybody else are respected.
+ * keeps its own engines apart by claims (backup/repository/save.h), and needs none of its locks for
+ * that. Hence both hosts lock under one name, and an engine that checks locks sees no other
+ * process. Locks of anybody else are respected.
  */
 static unsigned long namespaces_of(const struct engine_call *c)
 {

@@ -127,6 +127,8 @@ static void keep_frequent(const struct pruning *g)
 		if (p->frequent &&
 		    (is_newest || age < UNTHINNED_S || (age < RECENT_S && hour != later_hour)))
 			p->expired = false;
+		if (p->doubtful)
+			continue;
 		later_hour = hour;
 		is_newest = false;
 	}

@@ -11,6 +11,7 @@
 #include "base/os/spawn.h"
 #include "base/os/domain_files.h"
 #include "base/paths.h"
+#include "base/report/outcome.h"
 #include "base/text/shell.h"
 #include "vm/definition/definition.h"
 #include "vm/files/file.h"
@@ -106,4 +107,16 @@ void backup_identify(struct backup_repository *r, const struct backup_vm *vm)
 		    backup_had_name(&r->points, vm, p->unit))
 			identify(r, p);
 	backup_mark_doubtful(&r->points);
+}
+
+void backup_mark_recorded_doubts(struct backup_points *points)
+{
+	for (struct backup_point *p = points->point; p < points->point + points->count; p++) {
+		struct vt_outcome doubt;
+		if (!p->own || !p->good || !vt_outcome_load(p->unit, VT_DOUBT, &doubt) ||
+		    !backup_is_doubted(p, (struct backup_doubt){doubt.since, doubt.until}))
+			continue;
+		const struct backup_vm vm = backup_vm_of(p->unit);
+		p->doubtful |= backup_is_of(p, &vm);
+	}
 }

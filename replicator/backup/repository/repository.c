@@ -100,6 +100,7 @@ int backup_find(struct backup_repository *r, const char *unit, const char *reque
 		return fail->code;
 	const struct backup_vm vm = backup_vm_of(unit);
 	backup_identify(r, &vm);
+	backup_mark_recorded_doubts(&r->points);
 	const struct backup_point *found =
 	    backup_pick(&r->points, &vm, requested, time(NULL), fail);
 	int rc = found ? 0 : fail->code;

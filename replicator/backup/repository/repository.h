@@ -157,6 +157,8 @@ int backup_list_names(struct backup_repository *r, struct vt_fail *fail);
  * stays "".
  */
 void backup_identify(struct backup_repository *r, const struct backup_vm *vm);
+/* For those who choose a backup: the repository learns of a doubt only from the next point. */
+void backup_mark_recorded_doubts(struct backup_points *points);
 /*
  * Lists the repository, and copies the unit's point that backup_pick() selects for `requested`
  * (NULL for the newest) to *point. Prints a line if another point may have been meant. Nothing has

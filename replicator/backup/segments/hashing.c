@@ -369,7 +369,8 @@ static enum hashing_verdict recall(const struct hashes *table, const struct hash
 	*then = s->segment;
 	if (s->has_strayed)
 		return HASHING_STRAYED;
-	return file && s->time < before ? HASHING_INTACT : HASHING_UNKNOWN;
+	bool is_meanwhile = s->time >= before && s->time <= time(NULL);
+	return file && !is_meanwhile ? HASHING_INTACT : HASHING_UNKNOWN;
 }
 
 enum hashing_verdict hashing_recall(const char *store, const char *path, uint64_t offset,

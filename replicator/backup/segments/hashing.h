@@ -86,8 +86,8 @@ enum hashing_verdict {
 enum hashing_verdict hashing_judge(const struct hashing *h, const char *path, uint64_t offset,
 				   struct segment *now);
 /*
- * Looks that segment up in the table of a store, and reads no data. It is intact if it was hashed
- * before the time `before`, and *then describes what it was.
+ * Looks that segment up in the table of a store, and reads no data. It is intact unless it was
+ * hashed between the time `before` and now, and *then describes what it was.
  */
 enum hashing_verdict hashing_recall(const char *store, const char *path, uint64_t offset,
 				    int64_t before, struct segment *then);

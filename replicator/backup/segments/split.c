@@ -120,10 +120,14 @@ static uint64_t inode_of(const struct server *s, const struct node *n)
 	return folder;
 }
 
-/* After a doubt about the hashes, a new time makes the engines of both hosts read all again. */
+/*
+ * After a doubt about the hashes, a new time makes the engines of both hosts read all again. It is
+ * long past, because borg does not remember the newest files of a backup.
+ */
 static struct stat own_attributes(const struct server *s, const struct node *n)
 {
-	const struct timespec constant = {.tv_sec = MAX(s->options->hashing->table->doubt, 1)};
+	const struct timespec constant = {.tv_sec =
+					      1 + s->options->hashing->table->doubt % 1000000000};
 	struct stat st = {.st_ino = inode_of(s, n), .st_mode = S_IFREG | 0600, .st_nlink = 1};
 	if (n->kind == SEGMENT)
 		st.st_size = n->segment->segment.length;

@@ -69,6 +69,7 @@ enum exit_code backup_print_list(struct backup_repository *r, const char *unit, 
 	}
 	bool may_be_renamed = unit && r->points.count > namesakes;
 	keep_wanted(&r->points, unit ? &vm : NULL);
+	backup_mark_recorded_doubts(&r->points);
 	if (json)
 		print_json(&r->points);
 	else if (r->points.count > 0)

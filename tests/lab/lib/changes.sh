@@ -24,3 +24,18 @@ guest_changes() { # VALUE OFFSET_KIB LENGTH_KIB
 backup_has_the_disk() { on "$(second)" vmtwin view vm1 --backup "$@" -- qemu-img compare -f qcow2 -F raw vdb /run/world/data.raw </dev/null; } # [POINT]
 
 kib_read_by() { awk '{ print int($3 / 2) }' "/sys/block/$(basename "$(<"$lab_dir/hosts/$1/loop")")/stat"; } # HOST: from its disk
+
+readonly week_s=$((7 * 86400))
+
+offset_in_image() { # of the guest's byte at MIB
+	on "$(vm_host)" qemu-img map -U --output=json "$data_image" |
+		jq -e --argjson at $(($1 << 20)) '.[] | select(.start <= $at and $at < .start + .length) | .offset + $at - .start'
+}
+store_changes() { # HOST MIB TEXT
+	printf %s "$3" | on "$1" dd of="$store/data/${data_image##*/}" bs=1 seek="$(offset_in_image "$2")" conv=notrunc,fsync,nocreat status=none
+}
+# Only that command has the later time.
+later() { # SECONDS HOST WORD...
+	echo "$1" >"$world/clock.$2"
+	on "$2" env LD_PRELOAD=/run/world/clockshift.so vmtwin "${@:3}" </dev/null
+}

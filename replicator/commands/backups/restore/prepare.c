@@ -165,7 +165,8 @@ static void try_image(struct preparing *p, const char *path)
 	struct stat st;
 	for (const char *end = path;
 	     path[0] == '/' && !p->change.from[0] && (end = strchr(end + 1, '/'));)
-		if (lstat(VT_WORD("%s%s", p->files->at, end), &st) == 0 && !S_ISDIR(st.st_mode))
+		if (lstat(VT_WORD("%s%s", p->files->at, end), &st) == 0 && !S_ISDIR(st.st_mode) &&
+		    st.st_size > 0)
 			snprintf(p->change.from, VT_PATH_MAX, "%.*s", (int)(end - path), path);
 }
 
@@ -180,7 +181,9 @@ static int plan_change(struct preparing *p)
 			try_image(p, l->name);
 	if (!p->change.from[0])
 		return vt_fail(p->fail, -ENOENT,
-			       "the backup has none of the disks that %s.xml names",
+			       "the backup has none of the disks that %s.xml names, or they are "
+			       "empty; a backup that was fetched by hand needs its folder "
+			       "'segments' beside 'files'",
 			       p->files->domain);
 	p->change.to = p->files->directory;
 	vm_spare_list(&p->def, p->change.from, &states);

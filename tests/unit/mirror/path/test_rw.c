@@ -15,11 +15,13 @@
 #include "mirror/path/internal.h"
 #include "mirror/path/resync/internal.h"
 #include "mirror/path/space.h"
+#include "mirror/store/internal.h"
 
 #define FILE_SIZE 16384
 
 static struct ring *ring;
 static struct data_path path;
+static struct store store;
 static struct store_inode inode;
 static int answer;
 static bool answered;
@@ -50,7 +52,8 @@ static int setup(void **)
 	assert_true(fd >= 0);
 	unlink(name);
 	assert_int_equal(pwrite(fd, bytes, sizeof bytes, 0), sizeof bytes);
-	inode = (struct store_inode){.mode = S_IFREG,
+	inode = (struct store_inode){.store = &store,
+				     .mode = S_IFREG,
 				     .direct_fd = fd,
 				     .buffered_fd = fd,
 				     .align = 512,
