@@ -39,16 +39,26 @@ static int read_segments(const struct backup_repository *r, const struct backup_
 	return 0;
 }
 
+/*
+ * borg's own repair puts zeros in the place of lost data, and export-tar passes them on without a
+ * word. Only a segment has a hash that shows it, so the other files are read with extract.
+ */
 int backup_read_point(const struct backup_repository *r, const struct backup_point *point,
 		      struct vt_fail *fail)
 {
-	if (point->format >= BACKUP_FIRST_SEGMENTED)
-		return read_segments(r, point, NULL, fail);
+	bool borg = r->conf.engine == BACKUP_BORG;
+	bool is_segmented = point->format >= BACKUP_FIRST_SEGMENTED;
 	struct engine_call call = {.repository = r};
-	call.words = r->conf.engine == BACKUP_BORG
-			 ? ARGV("extract", "--bypass-lock", "--dry-run", VT_WORD("::%s", point->id))
+	call.words = borg
+			 ? ARGV("extract", "--bypass-lock", "--dry-run", VT_WORD("::%s", point->id),
+				is_segmented ? "--exclude=pp:" SEGMENTS_FOLDER : NULL)
 			 : ARGV("dump", RESTIC_READS, point->id, "/");
-	return engine_run(&call, fail);
+	int rc = 0;
+	if (borg || !is_segmented)
+		rc = engine_run(&call, fail);
+	if (rc < 0 || !is_segmented)
+		return rc;
+	return read_segments(r, point, NULL, fail);
 }
 
 /* restic before 0.15 would fill each hole of a sparse image that was saved whole. */
