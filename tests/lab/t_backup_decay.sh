@@ -5,9 +5,13 @@
 # sound copy.
 # shellcheck source=SCRIPTDIR/lib/changes.sh
 . "$test_home/lib/changes.sh"
+# shellcheck source=SCRIPTDIR/lib/outcomes.sh
+. "$test_home/lib/outcomes.sh"
 
 is_doubtful() { quiet_on host1 vmtwin backup --list vm1 --json | jq -e --arg name "$1" '.points[] | select(.name == $name).doubtful'; } # POINT
 is_right_or_doubtful() { is_doubtful "$1" || backup_has_the_disk "$1"; }                                                                # POINT
+last_backup_on() { quiet_on "$1" vmtwin status --json | jq -e '.units[0].backups.good.time'; } # HOST
+same_last_backup() { are_equal "$(last_backup_on host1)" "$(last_backup_on host2)"; }
 
 the_primary_decays() {
 	need "the primary's copy decays" store_changes "$(vm_host)" 50 decayed
@@ -26,17 +30,20 @@ the_secondary_decays() {
 	need "the secondary's copy decays" store_changes "$(second)" 20 decayed
 	need "one more backup" job "$(second)" backup vm1
 	need "its hashing finds that" says 0 "copy on $(second) has changed" later $week_s "$(second)" backup --hash vm1
-	check "the list has the doubt at once, as the alarm says" is_doubtful "$(points | tail -n 1)"
+	check "the list has the doubt at once, as the alarm says" wait_for 60 is_doubtful "$(points | tail -n 1)"
 	need "the next backup" later $week_s "$(second)" backup vm1
 	point=$(points | tail -n 1)
 	need "the other host has hashed too" both_have_hashed
+	need "both hosts know of that backup" wait_for 60 same_last_backup
 	need "the advised verification" says 2 "the copy on $(second) has decayed" job "$(vm_host)" verify vm1
 	need "green" becomes_green
+	need "both hosts know" wait_for 60 lacks "IN DOUBT" job "$(second)" status
 	need "a backup after it" later $week_s "$(second)" backup vm1
 	check "the backup of the decayed copy is right, or marked" is_right_or_doubtful "$point"
 }
 
 cp "$build/lab-tools/clockshift.so" "$world/"
+need "vmtwin-watch" watch_begins
 need "a disk" gets_disk_with 64
 use_engine restic
 configure "restic = $repository" "keep = all"

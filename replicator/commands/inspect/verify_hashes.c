@@ -66,7 +66,8 @@ bool verification_settle_doubt(const char *unit, time_t begun, bool has_repaired
 	bool are_affected = has_repaired && good.time >= doubt.time;
 	if (are_affected) {
 		doubt.since = doubt.time - 1;
-		doubt.time = doubt.until = time(NULL);
+		doubt.time = time(NULL);
+		doubt.until = MAX(doubt.time, good.time);
 	}
 	doubt.text[0] = '\0';
 	vt_outcome_record(unit, VT_DOUBT, &doubt, NULL);

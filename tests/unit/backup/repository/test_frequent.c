@@ -201,6 +201,19 @@ static void a_doubtful_backup_displaces_none_and_keeps_its_mark(void **)
 	assert_true(point[1].moment == NOW - 4 * DAY && point[1].doubtful);
 }
 
+static void a_doubtful_frequent_backup_takes_no_hour(void **)
+{
+	struct backup_point point[3];
+	struct backup_points p = {.point = point};
+	const time_t hour = NOW / HOUR * HOUR - 10 * HOUR;
+	assert_int_equal(parse(""), 0);
+	add(&p, hour + 1, true);
+	add(&p, hour + 2, true);
+	add(&p, NOW, false)->doubts = (struct backup_doubt){hour + 1, hour + 2};
+	prune(&p, NOW);
+	assert_int_equal(p.count, 3);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -210,6 +223,7 @@ int main(void)
 	    cmocka_unit_test(thinning_touches_only_frequent_backups),
 	    cmocka_unit_test(the_newest_backup_stays_however_old),
 	    cmocka_unit_test(a_day_without_a_nightly_backup_keeps_its_last),
+	    cmocka_unit_test(a_doubtful_frequent_backup_takes_no_hour),
 	    cmocka_unit_test(a_doubtful_backup_displaces_none_and_keeps_its_mark),
 	};
 	setenv("TZ", "UTC", 1);

@@ -145,6 +145,7 @@ static void refusals(void **)
 	refused(no_tools, NULL, "which the backup lacks");
 	assert_int_equal(prepare(no_tools, "copy", "vm1"), 0);
 	refused("rm raw base sub/top", NULL, "none of the disks");
+	refused("truncate -s 0 raw base sub/top", NULL, "or they are empty");
 	refused("sed -i \"s,<interface>,<disk type='network'><source protocol='rbd' "
 		"name='a/b'/></disk>&,\" vm1.xml",
 		"copy", "may be another VM's");
