@@ -109,7 +109,8 @@ export function backupCard(unit) {
 			configured ? [] : [h("dt", {}, "Nightly"), h("dd", {}, "Not configured for this VM")]),
 		taskOf(unit, "backup"),
 		taskOf(unit, "restore"),
-		site.admin ? [h("div.buttons", {}, button(backUp(unit))), pointList(unit)] : h("p.note", {}, "The list of backups needs administrative access."));
+		site.admin && h("div.buttons", {}, button(backUp(unit))),
+		site.admin ? pointList(unit) : h("p.note", {}, "The list of backups needs administrative access."));
 }
 
 /** Cockpit's policy allows no other kind of address for it. @param {Blob} png */
