@@ -72,14 +72,14 @@ static void unpacks(int expected)
 	assert_true(expected < 0 || shell(is_right) == 0);
 }
 
-static int joins(void)
+/* Returns the exit status of the command, which finds the whole files in the folder `joined`. */
+static int while_joined(const char *command)
 {
 	const char *at = VT_WORD("%s/joined", home);
 	mkdir(at, 0700);
 	pid_t server = join_open(VT_WORD("%s/saved", home), at, &why);
 	assert_true(server > 0);
-	int status = shell(SAME_BYTES("joined") " 2>/dev/null && test \"$(ls joined)\" = files && "
-						"cmp joined/files/vm.xml source/files/vm.xml");
+	int status = shell(command);
 	join_close(server, at);
 	return status;
 }
@@ -93,7 +93,10 @@ static void a_file_comes_back_and_its_holes_cost_nothing(void **)
 	assert_int_equal(shell("test $(du -sm --apparent-size saved | cut -f1) -le 10"), 0);
 	unpacks(0);
 	assert_int_equal(shell("test $(du -sm into | cut -f1) -le 2"), 0);
-	assert_int_equal(joins(), 0);
+	assert_int_equal(while_joined(
+			     SAME_BYTES("joined") " && test \"$(ls joined)\" = files && cmp "
+						  "joined/files/vm.xml source/files/vm.xml"),
+			 0);
 }
 
 static void the_engine_gets_no_stray(void **)
@@ -128,7 +131,9 @@ static void a_missing_segment_is_no_hole(void **)
 	assert_int_equal(unpack_tar(" 2>/dev/null | head -c 1000000", NULL), -EIO);
 	assert_int_equal(shell("rm " A_SEGMENT), 0);
 	unpacks(-EBADMSG);
-	assert_int_not_equal(joins(), 0);
+	assert_int_equal(while_joined("LC_ALL=C head -c 1 'joined/files/my disk' 2>&1 | grep -q "
+				      "'Input/output error'"),
+			 0);
 }
 
 static void the_list_leads_nowhere_else(void **)
