@@ -48,11 +48,11 @@ int backup_read_point(const struct backup_repository *r, const struct backup_poi
 {
 	bool borg = r->conf.engine == BACKUP_BORG;
 	bool is_segmented = point->format >= BACKUP_FIRST_SEGMENTED;
+	const char *exclude = is_segmented ? "--exclude=pp:" SEGMENTS_FOLDER : NULL;
 	struct engine_call call = {.repository = r};
-	call.words = borg
-			 ? ARGV("extract", "--bypass-lock", "--dry-run", VT_WORD("::%s", point->id),
-				is_segmented ? "--exclude=pp:" SEGMENTS_FOLDER : NULL)
-			 : ARGV("dump", RESTIC_READS, point->id, "/");
+	call.words = borg ? ARGV("extract", "--bypass-lock", "--dry-run",
+				 VT_WORD("::%s", point->id), exclude)
+			  : ARGV("dump", RESTIC_READS, point->id, "/");
 	int rc = 0;
 	if (borg || !is_segmented)
 		rc = engine_run(&call, fail);

@@ -21,13 +21,13 @@ static int list(struct backup_repository *r, bool notes, struct vt_fail *fail)
 			       "borg's and restic's",
 			       conf->shown);
 	bool is_cached = r->is_hurried && conf->engine == BACKUP_RESTIC;
+	const char *no_cache = is_cached ? NULL : "--no-cache";
 	const char *format = notes ? "--format={comment}" : NULL;
 	struct engine_call call = {.repository = r, .stdout_text = &json, .stderr_text = &errors};
-	call.words =
-	    conf->engine == BACKUP_BORG
-		? ARGV("list", "--bypass-lock", "--json", "--glob-archives",
-		       ("*vmtwin-*-" ANY_TIME), format)
-		: ARGV("snapshots", "--no-lock", "--json", is_cached ? NULL : "--no-cache");
+	call.words = conf->engine == BACKUP_BORG
+			 ? ARGV("list", "--bypass-lock", "--json", "--glob-archives",
+				("*vmtwin-*-" ANY_TIME), format)
+			 : ARGV("snapshots", "--no-lock", "--json", no_cache);
 	int rc;
 	if (is_cached)
 		rc = engine_write(&call, fail);
