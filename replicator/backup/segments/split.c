@@ -317,7 +317,7 @@ static int read_file(const char *path, char *out, size_t length, off_t offset,
 	int rc = 0;
 	if (!n->bytes)
 		rc = load_segment(s, n);
-	if (rc < 0)
+	if (!n->bytes)
 		return checked(path, rc);
 	int got = copy(out, length, offset, n->bytes, n->segment->segment.length);
 	keep_rate(s, (uint64_t)got);

@@ -149,7 +149,7 @@ static int take(struct unpack *u, uint64_t folder, const struct segment *s, stru
 			       "/%s does not have the content of its name",
 			       folder, segment_name(s, name));
 	t->sum += segment_sum(s);
-	if (t->fd >= 0)
+	if (t->line)
 		return write_data(t, s, u->bytes, fail);
 	return 0;
 }
@@ -254,8 +254,7 @@ static int take_archive(struct unpack *u, struct archive *tar, struct vt_fail *f
 int unpack_archive(unpack_read read, void *ctx, const char *into, struct vt_fail *fail)
 {
 	struct unpack u = {};
-	g_autofree uint8_t *bytes = g_malloc(READ_BYTES);
-	struct stream stream = {.read = read, .ctx = ctx, .bytes = bytes};
+	struct stream stream = {.read = read, .ctx = ctx, .bytes = g_malloc(READ_BYTES)};
 	struct archive *tar = archive_read_new();
 	archive_read_support_format_tar(tar);
 	int rc = begin(&u, into, fail);
@@ -265,8 +264,9 @@ int unpack_archive(unpack_read read, void *ctx, const char *into, struct vt_fail
 		rc = take_archive(&u, tar, fail);
 	archive_read_free(tar);
 	/* An engine that fails may end its archive properly, so the caller must see it end. */
-	while (rc == 0 && read(ctx, bytes, READ_BYTES, &stream.fail) > 0)
+	while (rc == 0 && read(ctx, stream.bytes, READ_BYTES, &stream.fail) > 0)
 		;
+	g_free(stream.bytes);
 	if (stream.fail.code)
 		rc = vt_fail(fail, stream.fail.code, "%s", stream.fail.text);
 	return end(&u, rc, fail);
@@ -303,7 +303,7 @@ int unpack_directory(const char *from, const char *into, unpack_tick tick, void 
 {
 	struct walk w = {.tick = tick, .ctx = ctx};
 	int rc = begin(&w.unpack, into, fail);
-	for (unsigned i = 0; rc == 0 && i < w.unpack.list->len; i++) {
+	for (unsigned i = 0; rc == 0 && w.unpack.list && i < w.unpack.list->len; i++) {
 		w.folder = line_at(&w.unpack, i)->folder;
 		rc = folder_each_segment(from, w.folder, take_file, &w, fail);
 	}

@@ -155,7 +155,7 @@ static void thinning_touches_only_frequent_backups(void **)
 
 static void the_newest_backup_stays_however_old(void **)
 {
-	struct backup_point point[3];
+	struct backup_point point[3] = {};
 	struct backup_points p = {.point = point};
 	assert_int_equal(parse(""), 0);
 	add(&p, NOW - 8 * DAY, false);
@@ -167,7 +167,7 @@ static void the_newest_backup_stays_however_old(void **)
 
 static void a_day_without_a_nightly_backup_keeps_its_last(void **)
 {
-	struct backup_point point[6];
+	struct backup_point point[6] = {};
 	struct backup_points p = {.point = point};
 	assert_int_equal(parse("keep = 3d"), 0);
 	add(&p, NOW - 9 * DAY, false);
@@ -183,7 +183,7 @@ static void a_day_without_a_nightly_backup_keeps_its_last(void **)
 
 static void a_doubtful_backup_displaces_none_and_keeps_its_mark(void **)
 {
-	struct backup_point point[7];
+	struct backup_point point[7] = {};
 	struct backup_points p = {.point = point};
 	assert_int_equal(parse("keep = 2d"), 0);
 	add(&p, NOW - 7 * DAY, false);
@@ -203,7 +203,7 @@ static void a_doubtful_backup_displaces_none_and_keeps_its_mark(void **)
 
 static void a_doubtful_frequent_backup_takes_no_hour(void **)
 {
-	struct backup_point point[3];
+	struct backup_point point[3] = {};
 	struct backup_points p = {.point = point};
 	const time_t hour = NOW / HOUR * HOUR - 10 * HOUR;
 	assert_int_equal(parse(""), 0);
