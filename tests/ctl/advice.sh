@@ -584,6 +584,17 @@ advice_of_seed() {
 	advised commands/steps/seed.c 'pcs resource cleanup %s-mirror-clone node=%s'
 }
 
+# The lab's topic backup_doubt has these states. Here no backup is configured.
+advice_of_doubt() {
+	status_of PRIM SECOND
+	printf 'rc=0\n' | tee "$replay_dir/verify" >"$replay_dir/verify-stop"
+	compared found=0 listed=0
+	says_source monitoring/status/backups.c 'vmtwin verify %s'
+	advised monitoring/status/backups.c 'vmtwin verify %s'
+	says_source commands/inspect/verify.c 'vmtwin backup %s'
+	advised commands/inspect/verify.c 'vmtwin backup %s' 1
+}
+
 # The lab's topics rot_primary and disk_signs have these states. Here no cluster acts and nothing is kept, so most are refused.
 advice_of_undo() {
 	local file form code

@@ -22,7 +22,7 @@ state() {
 			hosts: [{state: "PRIM", uptodate: true, lag_s: 1, lag_bytes: 2, ready: {state: "yes"}, figures: {fork: 0, writes: 3,
 				write_bytes: 123456789012, write_us: 1500, frozen_ms: 2500, free_bytes: 1, size_bytes: 2}}], last_verify: 5,
 			last_verify_differed: false, backups: {overdue: false, drills_scheduled: true, good: {time: 1800000002, seconds: 3},
-			repository_alarm: true, read_back: {time: 1800000009},
+			repository_alarm: true, in_doubt: true, every_s: 300, read_back: {time: 1800000009},
 				drill: {time: 4, result: "failed"}}}]} | '"$2" >/run/vmtwin-watch/state.json
 }
 anybody() { "${as_stranger[@]}" /usr/sbin/vmtwin "$@"; }
@@ -48,6 +48,7 @@ test_metrics() {
 	expect 0 'vmtwin_last_backup_timestamp_seconds{pair="h1/h2",host="h2",unit="vm1"} 1800000002' anybody metrics
 	expect 0 'vmtwin_last_read_back_timestamp_seconds{pair="h1/h2",host="h2",unit="vm1"} 1800000009' anybody metrics
 	expect 0 'unit="vm1",result="failed"} 1' anybody metrics
+	expect 0 'vmtwin_backup_doubt{pair="h1/h2",host="h2",unit="vm1"} 1' anybody metrics
 	same "an alarm of both hosts" 1 "$(anybody metrics | grep -c 'cause="space"')"
 	check "promtool accepts them" promtool check metrics < <(anybody metrics)
 	check "rules and dashboard use no other metric" says_nothing comm -23 <(metrics_named_in packaging/monitoring/*) \
