@@ -8,10 +8,15 @@
 # shellcheck source=SCRIPTDIR/lib/outcomes.sh
 . "$test_home/lib/outcomes.sh"
 
-is_doubtful() { quiet_on host1 vmtwin backup --list vm1 --json | jq -e --arg name "$1" '.points[] | select(.name == $name).doubtful'; } # POINT
-is_right_or_doubtful() { is_doubtful "$1" || backup_has_the_disk "$1"; }                                                                # POINT
-last_backup_on() { quiet_on "$1" vmtwin status --json | jq -e '.units[0].backups.good.time'; } # HOST
-same_last_backup() { are_equal "$(last_backup_on host1)" "$(last_backup_on host2)"; }
+is_doubtful() { # POINT
+	are_equal "$(quiet_on host1 vmtwin backup --list vm1 --json | jq --arg name "$1" '.points[] | select(.name == $name).doubtful')" true
+}
+is_right_or_doubtful() { is_doubtful "$1" || backup_has_the_disk "$1"; } # POINT
+last_backup_on() { quiet_on "$1" vmtwin status --json | jq '.units[0].backups.good.time' | grep -xE '[0-9]+'; } # HOST
+same_last_backup() {
+	local first
+	first=$(last_backup_on host1) && are_equal "$first" "$(last_backup_on host2)"
+}
 
 the_primary_decays() {
 	need "the primary's copy decays" store_changes "$(vm_host)" 50 decayed
