@@ -519,6 +519,7 @@ static void commit_by_hand(unsigned i)
 	if (!goes_on())
 		return;
 	if (is_slow && draw(3) == 0) {
+		copy_blocks(disk, draw(BLOCKS + 1));
 		disk->job = NULL;
 		is_noticed();
 		return;
