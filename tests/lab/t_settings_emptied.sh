@@ -17,8 +17,11 @@ need "it returns" eval 'wait_for 120 on "$second" true && becomes_green 200'
 need "the hosts compare" on "$second" vmtwin share now
 check "both have the new version" on_both grep -q '= 25' $alerts
 
-need "a file is written, and the power is cut at once" eval 'on "$second" bash -c "pkill -STOP -x vmtwin-watch; truncate -s 0 $alerts; sync -f $alerts" &&
-	lab power-cut "$lab_name" "$second"'
+# After a real power cut nobody has seen the file empty. The lock keeps both hosts' exchanges from looking at it.
+empty_unseen() {
+	on "$second" bash -c 'exec 9</var/lib/vmtwin/settings && flock 9 && truncate -s 0 $1 && sync -f $1 && setsid -f sleep infinity &>/dev/null' - $alerts
+}
+need "a file is written, and the power is cut at once" eval 'empty_unseen && lab power-cut "$lab_name" "$second"'
 need "that host returns" eval 'wait_for 120 on "$second" true && becomes_green 200'
 need "the hosts compare" on "$second" vmtwin share now
 check "both have the alerts" on_both grep -q '^alert = ' $alerts
