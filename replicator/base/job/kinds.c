@@ -79,8 +79,8 @@ const struct vt_job_row vt_jobs[VT_JOB_KINDS] = {
 
 /* ---- their phases ---------------------------------------------------------------------------- */
 
-#define JOB(kind) (1u << VT_JOB_##kind)
-#define ALL (~0u)
+#define JOB(kind) (UINT64_C(1) << VT_JOB_##kind)
+#define ALL UINT64_MAX
 #define ALL_BUT_STOP (ALL & ~JOB(STOP))
 #define DISKS (JOB(ADD_DISK) | JOB(GROW_DISK) | JOB(IMPORT_DISK) | JOB(UNDO_REPAIR))
 #define SNAPSHOTS (JOB(SNAPSHOT) | JOB(MERGE) | JOB(REVERT))
@@ -190,7 +190,7 @@ enum vt_gate_verdict vt_gate_decide(enum vt_job_kind kind, enum vt_job_phase pha
 {
 	const struct vt_phase_row *record = &vt_phases[phase];
 	enum vt_job_scope scope = vt_jobs[kind].scope;
-	unsigned job = 1u << kind;
+	uint64_t job = UINT64_C(1) << kind;
 	if (runs && (scope == VT_CLAIMS_UNIT || scope == VT_CLAIMS_SITE))
 		return VT_GATE_BUSY;
 	if (phase == VT_PHASE_NONE)

@@ -7,6 +7,7 @@
 #define VMTWIN_BASE_JOB_KINDS_H
 
 #include <stdbool.h>
+#include <stdint.h>
 
 enum vt_job_kind {
 	VT_JOB_NONE,
@@ -148,7 +149,7 @@ struct vt_phase_row {
 	const char *name;
 	unsigned traits;
 	/* Sets of kinds. Any other job may run beside the record, and leaves it alone. */
-	unsigned ended_by, bars;
+	uint64_t ended_by, bars;
 	enum vt_job_kind undo; /* takes the job back; VT_JOB_NONE if nothing does */
 };
 
