@@ -16,10 +16,10 @@ static int side(const struct status_unit *unit, const char *host)
 	return is(unit->host[1].name, host);
 }
 
-static bool is_mirror_of(const struct pacemaker_resource *r, const struct status_unit *unit)
+static bool is_mirror_of(const struct pacemaker_resource *r, const char *unit)
 {
-	size_t len = strlen(unit->name);
-	return strncmp(r->id, unit->name, len) == 0 && is(r->id + len, "-mirror");
+	size_t len = strlen(unit);
+	return strncmp(r->id, unit, len) == 0 && is(r->id + len, "-mirror");
 }
 
 bool job_role_is_on(const struct status_unit *unit, const char *host)
@@ -36,6 +36,12 @@ bool job_is_colocated(const struct pacemaker_state *crm, const char *vm, const c
 				       (is(t->needs, vm) || is(t->needs, clone)))
 			return true;
 	return false;
+}
+
+bool job_vm_stays_off(const struct status_unit *unit, const struct pacemaker_state *crm)
+{
+	const struct pacemaker_resource *vm = vm_find(crm, unit->name, unit->domain);
+	return unit->vm.state == VT_VM_OFF && !unit->vm.stray && vm && vm->disabled;
 }
 
 bool job_is_in_service(const struct pacemaker_state *crm, const char *host)
@@ -70,7 +76,7 @@ static bool is_managed(const struct status_unit *unit, const struct pacemaker_st
 		return no(why, text, "pcs property set maintenance-mode=false");
 	for (unsigned i = 0; i < crm->resources; i++) {
 		const struct pacemaker_resource *r = &crm->resource[i];
-		if (!r->managed && (r == vm || is_mirror_of(r, unit)))
+		if (!r->managed && (r == vm || is_mirror_of(r, unit->name)))
 			return no(why, text, VT_SHELL("pcs", "resource", "manage", r->id));
 	}
 	return true;
@@ -138,8 +144,7 @@ bool job_may_move(const struct status_unit *unit, const struct pacemaker_state *
 
 /* ---- is the goal reached --------------------------------------------------------------------- */
 
-static bool is_promoted(const struct status_unit *unit, const struct pacemaker_state *crm,
-			const char *host)
+bool job_is_promoted(const struct pacemaker_state *crm, const char *unit, const char *host)
 {
 	for (unsigned i = 0; i < crm->resources; i++) {
 		const struct pacemaker_resource *r = &crm->resource[i];
@@ -160,11 +165,13 @@ static enum job_outcome judge_move(struct job_aim *aim, const struct status_unit
 	const struct pacemaker_node *node = pacemaker_node(crm, aim->host);
 	bool up = status_vm_is_up(unit) && !unit->vm.stray, off = unit->vm.state == VT_VM_OFF;
 	bool there = is(unit->vm.host, aim->host);
-	if (up && there && is_promoted(unit, crm, aim->host))
+	bool stays_off = aim->stays_off && job_vm_stays_off(unit, crm);
+	bool has_arrived = stays_off ? job_role_is_on(unit, aim->host) : up && there;
+	if (has_arrived && job_is_promoted(crm, unit->name, aim->host))
 		return JOB_REACHED;
 	aim->left |= off || job_role_is_on(unit, aim->host);
 	bool back = aim->left && up && !there && job_role_is_on(unit, unit->vm.host);
-	bool unwanted = !vm || (off && vm->disabled) || !node || node->standby;
+	bool unwanted = !vm || (off && vm->disabled && !stays_off) || !node || node->standby;
 	return back || unwanted ? JOB_MISSED : JOB_PENDING;
 }
 

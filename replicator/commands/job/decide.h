@@ -34,6 +34,10 @@ bool job_role_is_on(const struct status_unit *unit, const char *host);
  * resource. The ties of crm must have been read (pacemaker_parse_dependencies()).
  */
 bool job_is_colocated(const struct pacemaker_state *crm, const char *vm, const char *clone);
+/* Returns true if Pacemaker has the unit's mirror promoted on the host. */
+bool job_is_promoted(const struct pacemaker_state *crm, const char *unit, const char *host);
+/* Returns true if the unit's VM is off, and the cluster is to leave it so. */
+bool job_vm_stays_off(const struct status_unit *unit, const struct pacemaker_state *crm);
 /* Returns true if the host is online, and is not unclean, in standby or in maintenance. */
 bool job_is_in_service(const struct pacemaker_state *crm, const char *host);
 /* Returns the id of a resource that is active on `host`, or NULL if there is none. */
@@ -50,6 +54,7 @@ enum job_goal {
 struct job_aim {
 	enum job_goal goal;
 	const char *host;
+	bool stays_off; /* JOB_VM_ON_HOST is reached with the mirror alone */
 	/* Set by job_evaluate_goal() once the VM has stopped, or its role is on `host`. */
 	bool left;
 };

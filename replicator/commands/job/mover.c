@@ -53,7 +53,8 @@ void mover_add(struct mover *m, const struct status_unit *unit)
 	snprintf(vm->clone, sizeof vm->clone, "%s-mirror-clone", unit->name);
 	memcpy(vm->rsc, vm_find(m->job->crm, unit->name, unit->domain)->id, sizeof vm->rsc);
 	enum status_live live = status_live(unit, vm->obstacle);
-	vm->pull = live == STATUS_LIVE_NO || m->restart ? PULL_MIRROR : PULL_SCORE;
+	vm->is_off = job_vm_stays_off(unit, m->job->crm);
+	vm->pull = live == STATUS_LIVE_NO || m->restart || vm->is_off ? PULL_MIRROR : PULL_SCORE;
 }
 
 static struct forecast *foresee(const struct mover *m, const char *cib, struct vt_fail *fail)
@@ -78,6 +79,14 @@ static struct forecast *foresee(const struct mover *m, const char *cib, struct v
 	return forecast_make(cib, m->job->crm, &event, fail);
 }
 
+static bool would_arrive(const struct mover *m, const struct mover_vm *vm,
+			 const struct pacemaker_state *then)
+{
+	if (vm->is_off)
+		return job_is_promoted(then, vm->unit, m->to);
+	return forecast_runs_on(then, vm->rsc, m->to);
+}
+
 /*
  * Chooses the next stronger mover_pull for each VM that would not move according to the forecast
  * `then`. Sets *again if that needs another forecast.
@@ -88,7 +97,7 @@ static enum exit_code strengthen(struct mover *m, const struct pacemaker_state *
 	const struct mover_vm *stuck = NULL;
 	struct vm_cause cause;
 	for (struct mover_vm *vm = m->vm; vm < m->vm + m->count; vm++) {
-		if (forecast_runs_on(then, vm->rsc, m->to))
+		if (would_arrive(m, vm, then))
 			continue;
 		stuck = vm;
 		if (vm->pull < PULL_VM) {
@@ -134,7 +143,9 @@ enum exit_code mover_plan(struct mover *m)
 static struct job_waiting tick_of(const struct mover *m, const struct mover_vm *vm)
 {
 	return (struct job_waiting){.unit = vm->unit,
-				    .aim = {.goal = JOB_VM_ON_HOST, .host = m->to},
+				    .aim = {.goal = JOB_VM_ON_HOST,
+					    .host = m->to,
+					    .stays_off = vm->is_off},
 				    .shared = m->count > 1,
 				    .quiet = vm->arrived};
 }
@@ -197,7 +208,8 @@ static enum exit_code unconstrain(const struct constraint_move *h, const char *r
  */
 static void lend_score(const struct constraint_move *h, const struct status_unit *unit, bool yes)
 {
-	if (h->lends_score && unit && strcmp(unit->vm.host, h->m->to) != 0)
+	if (h->lends_score && unit && strcmp(unit->vm.host, h->m->to) != 0 &&
+	    !(h->vm->is_off && job_role_is_on(unit, h->m->to)))
 		pacemaker_allow_promotion(h->vm->mirror, h->m->to, yes, NULL);
 }
 
@@ -206,7 +218,7 @@ static bool goes_on(void *ctx, const struct status_unit *unit)
 {
 	struct constraint_move *h = ctx;
 	lend_score(h, unit, true);
-	bool off = unit->vm.state == VT_VM_OFF;
+	bool off = unit->vm.state == VT_VM_OFF && !h->vm->is_off;
 	if (off && vt_boottime_ns() < h->ask_ns)
 		return true;
 	if (off) {
@@ -240,7 +252,8 @@ static enum exit_code move_by_constraints(const struct mover *m, const struct mo
 	struct job_waiting w = tick_of(m, vm);
 	w.goes_on = goes_on;
 	w.ctx = &h;
-	bool requests_restart = m->restart && !vm->arrived, both = vm->pull == PULL_VM;
+	bool requests_restart = m->restart && !vm->arrived && !vm->is_off,
+	     both = vm->pull == PULL_VM;
 	if (requests_restart && job_live_step(m->job, "restart", vm->unit, m->from) != EX_DONE)
 		return EX_FAILED;
 	record_tie(m, vm);
@@ -347,7 +360,7 @@ static enum exit_code send_off(struct mover *m, struct mover_vm *vm)
 	vm->arrived = now && (job_role_is_on(now, m->to) || status_moves(now));
 	if (now && !vm->arrived && !job_may_move(now, m->job->crm, &route, why))
 		return job_fail(m->job, "%s", why);
-	if (!vm->arrived && !m->restart && try_live(m, vm) != EX_DONE)
+	if (!vm->arrived && !m->restart && !vm->is_off && try_live(m, vm) != EX_DONE)
 		return EX_FAILED;
 	if (vm->pull == PULL_SCORE)
 		return EX_DONE;

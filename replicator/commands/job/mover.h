@@ -20,6 +20,7 @@ struct mover_vm {
 	char mirror[VT_UNIT_NAME_MAX + 16], clone[VT_UNIT_NAME_MAX + 24];
 	char obstacle[STATUS_LIVE_TEXT]; /* why it cannot move live, or "" if nothing is known */
 	enum mover_pull pull;
+	bool is_off;  /* only its mirror's role moves */
 	bool arrived; /* the VM has moved, and Pacemaker only has to follow */
 };
 

@@ -18,14 +18,20 @@ static enum exit_code move(struct mover *m, const struct status_unit *unit,
 	    strcmp(requested_host, hosts[1]) != 0)
 		return job_fail(job, "%.255s is not one of the unit's hosts, which are %s and %s",
 				requested_host, hosts[0], hosts[1]);
-	snprintf(m->from, sizeof m->from, "%s", unit->vm.host);
+	bool is_off = job_vm_stays_off(unit, job->crm) && job->primary[0];
+	snprintf(m->from, sizeof m->from, "%s", is_off ? job->primary : unit->vm.host);
 	snprintf(m->to, sizeof m->to, "%s",
 		 requested_host ? requested_host : hosts[strcmp(hosts[0], m->from) == 0]);
 	if (unit->vm.state == VT_VM_RUNNING && strcmp(m->to, m->from) == 0) {
 		printf("%s already runs on %s\n", unit->name, m->to);
 		return EX_DONE;
 	}
+	if (is_off && strcmp(m->to, m->from) == 0) {
+		printf("%s is on %s already, and off\n", unit->name, m->to);
+		return EX_DONE;
+	}
 	const struct job_route route = {.to = m->to,
+					.any_state = is_off,
 					.restart = m->restart && strcmp(m->to, m->from) != 0};
 	if (!job_may_move(unit, job->crm, &route, why))
 		return job_fail(job, "%s", why);
@@ -36,9 +42,11 @@ static enum exit_code move(struct mover *m, const struct status_unit *unit,
 				m->from, unit->name, m->to);
 	mover_add(m, unit);
 	job_set_interrupt_message("a move that has begun goes on");
-	if (mover_plan(m) != EX_DONE)
+	if (mover_plan(m) != EX_DONE || mover_run(m) != EX_DONE)
 		return EX_FAILED;
-	return mover_run(m);
+	if (is_off)
+		job_print(job, "is on %s now, and stays off", m->to);
+	return EX_DONE;
 }
 
 static enum exit_code run(struct mover *m, const char *requested_host, bool cancel)
@@ -99,6 +107,7 @@ const char move_help[] =
     "guest keeps running if that is possible (see vmtwin status); else it is shut down and\n"
     "started again. A live move that fails, or that Ctrl-C cancels, leaves the guest running\n"
     "where it was. What is in a group with the VM, or tied to it, goes along.\n"
+    "A VM that is off stays off, and has its next start on HOST.\n"
     "The move is refused, and nothing is changed, if that host's copy is not up to date, if\n"
     "that host lacks something that the VM needs, if the cluster would not start the VM there,\n"
     "or if another VM or process has the unit's files open. It is also refused during a\n"

@@ -189,6 +189,21 @@ static void test_move_is_overruled(void **state)
 	assert_outcome(JOB_MISSED);
 }
 
+static void test_vm_that_is_off_moves_with_its_role(void **)
+{
+	unit.vm.state = VT_VM_OFF;
+	assert_false(job_vm_stays_off(&unit, &crm));
+	vm->disabled = aim.stays_off = true;
+	assert_true(job_vm_stays_off(&unit, &crm));
+	assert_outcome(JOB_PENDING);
+	give_role(1);
+	assert_outcome(JOB_PENDING);
+	copy->promoted = true;
+	assert_outcome(JOB_REACHED);
+	vm->disabled = false; /* somebody has started it meanwhile */
+	assert_outcome(JOB_PENDING);
+}
+
 static void test_other_goals(void **)
 {
 	aim.goal = JOB_GREEN;
@@ -257,6 +272,7 @@ int main(void)
 	    cmocka_unit_test_setup(test_pacemaker_follows, all_is_well),
 	    cmocka_unit_test_setup(test_vm_returns, all_is_well),
 	    cmocka_unit_test_setup(test_move_is_overruled, all_is_well),
+	    cmocka_unit_test_setup(test_vm_that_is_off_moves_with_its_role, all_is_well),
 	    cmocka_unit_test_setup(test_other_goals, all_is_well),
 	    cmocka_unit_test_setup(test_company, all_is_well),
 	    cmocka_unit_test_setup(test_claims, all_is_well),
