@@ -13,11 +13,14 @@ vmtwin - create and manage virtual machines that are mirrored between two hosts
 *vmtwin start* _UNIT_++
 *vmtwin stop* | *restart* _UNIT_ [--force]++
 *vmtwin set* _UNIT_ [_KEY_=_VALUE_...] [--dry-run] [--restart]++
+*vmtwin edit* _UNIT_ [--dry-run] -- _OPTION_...++
+*vmtwin rename* _UNIT_ _NAME_++
 *vmtwin standby* [_HOST_] [--live | --restart] [--dry-run]++
 *vmtwin unstandby* [_HOST_...]++
 *vmtwin update* [--dry-run] [--yes] [--restart] [--reboot] [--boot-time _TIME_] | --cancel++
 *vmtwin add-disk* _UNIT_ _SIZE_++
-*vmtwin grow-disk* _UNIT_ _DISK_ _SIZE_++
+*vmtwin remove-disk* _UNIT_ _DISK_ [--yes]++
+*vmtwin grow-disk* _UNIT_ _DISK_ [+]_SIZE_++
 *vmtwin import-disk* _UNIT_ _DISK_++
 *vmtwin tune-disks* _UNIT_++
 *vmtwin snapshot* _UNIT_ [--no-freeze | --delete]++
@@ -178,6 +181,30 @@ revert or restore that has begun to replace files.
 	*--restart*
 		Proceed even if Pacemaker restarts or moves the VM for the change.
 
+	Three more keys change the VM itself, whether it runs or is off. They cannot share a command with those of the unit's file.
+
+	*memory*=_SIZE_, *processors*=_N_
+		A running guest follows at once up to the maximum with which it was started, if it has a balloon driver or can plug
+		processors. Otherwise the change waits for its next start. A maximum above the present size stays, and any other follows the
+		size. A topology gets another number of cores. The change is refused if a host would lack the memory to run all VMs, and for a
+		VM with NUMA cells or memory modules. *vcpus* means *processors*.
+
+	*cd*=[_FILE_]
+		Puts the image into the first CD drive, or empties that. A VM without a drive gets one at its next start. _FILE_ is read on the
+		VM's host. Unless it is in the unit or on a network share, it is copied to *vmtwin-cd* in the unit's directory. A copy that is no
+		longer in a drive is set aside; see *leftovers*.
+
+*edit* _UNIT_ -- _OPTION_...
+	Changes the definition with the options of *virt-xml*(1), whether the VM runs or is off. A running guest gets the change at its next
+	start. It is refused if one of the hosts would lack something for the VM, if a new disk would not be mirrored, and if the name or the
+	UUID would change. It makes no image, and takes no password, because its words are logged. *--dry-run* shows the difference.
+
+*rename* _UNIT_ _NAME_
+	Calls the VM _NAME_ on both hosts, and names its unit after it. A VM that runs is shut down and started again. Its directory, store,
+	port and UUID stay, and so do its settings, snapshots, backups and log. *start_after* of other units, and *every*, *skip* and
+	*skip_disks* of *vmtwin-backup.conf*(5), get the new name. The unit's resources in the cluster are made anew, so the command is refused
+	while a group, tag or constraint of your own names them, and options that you gave them with pcs are not kept.
+
 *standby* [_HOST_]
 	Moves the host's VMs one after the other, as *move* does, and puts the host into Pacemaker's standby. It waits until nothing runs
 	there. It is refused if a VM's other host is not ready or not up to date, or if the VM has *failover* = manual. If a live move
@@ -199,15 +226,20 @@ revert or restore that has begun to replace files.
 	how long a reboot may take (default: 15min). *--cancel* ends the update after its present step, and leaves a standby as it is.
 
 *add-disk* _UNIT_ _SIZE_
-	Gives the running VM an empty qcow2 image in the unit's directory, on the bus of its first disk. _SIZE_ is a number with M, G
+	Gives the VM an empty qcow2 image in the unit's directory, on the bus of its first disk. _SIZE_ is a number with M, G
 	or T (powers of 1024), such as 100G or 1.5T. It must be a whole number of MiB, and at most 64T.
 	If the disk cannot be plugged in, it is only added to the definition, and the command says so.
 	If the command has already added a disk of this size, and the guest has not written to it yet, no second disk is added. So it is
 	safe to repeat an interrupted command. It warns of each host that has less free space than _SIZE_.
 
-*grow-disk* _UNIT_ _DISK_ _SIZE_
-	Enlarges a disk, such as vdb, to a total of _SIZE_, whether the VM runs or not. A smaller size is refused. The new part takes no
-	space until the guest writes to it. The command warns if a host could not hold it.
+*remove-disk* _UNIT_ _DISK_
+	Takes a disk, such as vdb, out of the VM, and sets its top image aside; see *leftovers*. A base below it, and an image outside the
+	unit, stay where they are. A running guest has 30 s to let the disk go. A disk on SATA or IDE can only be removed while the VM is off.
+	It is refused for the last disk, for one that a snapshot has, and if another VM uses the image. *--yes* skips the question.
+
+*grow-disk* _UNIT_ _DISK_ [+]_SIZE_
+	Enlarges a disk, such as vdb, to a total of _SIZE_, or with + by that much, whether the VM runs or not. A smaller size is refused. The
+	new part takes no space until the guest writes to it. The command warns if a host could not hold it.
 
 *import-disk* _UNIT_ _DISK_
 	Copies the disk, such as vdb, into the unit's directory while the VM runs, switches the VM to the copy, and enters it in the
@@ -587,6 +619,7 @@ revert or restore that has begun to replace files.
 	Moves the VM to _HOST_. Default: the other host. Its guest keeps running if that is possible; *status* says beforehand if not, and
 	why. Otherwise the VM is shut down, and started on the other host. A live move that fails, or that Ctrl-C cancels, leaves the guest running
 	where it was. The command returns when the VM runs there. Resources that are in a group with the VM, or colocated with it, go along.
+	A VM that was stopped stays off, and has its next start on _HOST_.
 	/usr/share/doc/vmtwin/docs/guide/MOVES.md is the guide, and /usr/share/doc/vmtwin/docs/reference/LIVE-MOVES.md has the details.
 
 	The move is refused, and nothing is changed, if that host's copy is not up to date, if that host lacks something that the VM needs,

@@ -58,10 +58,17 @@ COMMAND(restart, "restart", GROUP_VMS, "UNIT", "force",
 COMMAND(move, "move", GROUP_VMS, "UNIT [HOST]", "live restart cancel",
 	"move the VM to the other host, live if it can")
 COMMAND(set, "set", GROUP_VMS, "UNIT [SETTING...]", "dry-run restart",
-	"show a unit's settings, or change them on both hosts", .root = true, .relayed = true,
+	"change a VM's memory, processors, CD or settings", .root = true, .relayed = true,
 	.miscount = "a unit is needed, and KEY=VALUE to change a setting; see `vmtwin set --help`")
+COMMAND(edit, "edit", GROUP_VMS, "UNIT OPTION...", "dry-run",
+	"change a VM's definition with the options of virt-xml", .root = true, .relayed = true,
+	.miscount = "name a unit and options of virt-xml, as in `vmtwin edit vm1 -- --edit --boot hd`")
+COMMAND(rename, "rename", GROUP_VMS, "UNIT NAME", "",
+	"give a VM another name", .root = true)
 COMMAND(add_disk, "add-disk", GROUP_VMS, "UNIT SIZE", "",
 	"give a VM another disk", .root = true, .relayed = true)
+COMMAND(remove_disk, "remove-disk", GROUP_VMS, "UNIT DISK", "yes",
+	"take a disk out of a VM, and set its image aside", .root = true, .relayed = true)
 COMMAND(grow_disk, "grow-disk", GROUP_VMS, "UNIT DISK SIZE", "",
 	"make a disk larger", .root = true, .relayed = true,
 	.miscount = "name a unit, a disk and its new size, as in `vmtwin grow-disk vm1 vda 200G`")
@@ -157,6 +164,8 @@ COMMAND(freeze, "freeze", NULL, "UNIT TICKET", "end",
 COMMAND(update_host, "update-host", NULL, "STEP", "",
 	NULL, .root = true, .relayed = true)
 COMMAND(delete_here, "delete-here", NULL, "UNIT", "dry-run yes",
+	NULL, .root = true, .relayed = true)
+COMMAND(rename_here, "rename-here", NULL, "STEP UNIT NEW_UNIT NAME", "",
 	NULL, .root = true, .relayed = true)
 COMMAND(peer_archive, "peer-archive", NULL, "UNIT", "",
 	NULL, .root = true, .relayed = true)

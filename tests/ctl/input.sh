@@ -27,7 +27,19 @@ test_usage() {
 	done
 	for size in 1M 100g 2TiB 64TB 1.5T "100 G"; do expect 3 "vmtwind" "$vmtwin" add-disk vm1 "$size"; done
 	expect 64 "a disk and its new size" "$vmtwin" grow-disk vm1 200G
-	expect 64 "no size" "$vmtwin" grow-disk vm1 vda +10G
+	expect 3 "vmtwind" "$vmtwin" grow-disk vm1 vda +10G
+	expect 64 "no size" "$vmtwin" grow-disk vm1 vda +10
+	for size in 4096 1M 65T 4Gx ""; do expect 64 "is no size" "$vmtwin" set vm1 "memory=$size"; done
+	for count in 0 -1 1.5 2x 5000 ""; do expect 64 "is no number" "$vmtwin" set vm1 "processors=$count"; done
+	expect 3 "vmtwind" "$vmtwin" set vm1 Memory = 4GiB vcpus=2 cd=
+	expect 64 "a command of its own" "$vmtwin" set vm1 memory=4G restarts=3
+	expect 64 "not KEY=VALUE" "$vmtwin" set vm1 memory 4G
+	expect 64 "options of virt-xml" "$vmtwin" edit vm1
+	for option in --start --sta --update --connect=x; do expect 64 "only changes the definition" "$vmtwin" edit vm1 -- --edit "$option"; done
+	expect 64 "a password would stand" "$vmtwin" edit vm1 -- --edit --graphics password=secret
+	for name in "" a/b .a "a " "a'b" $'a\e' "$(printf 'a%.0s' {1..128})"; do expect 64 "the new name must" "$vmtwin" rename vm1 "$name"; done
+	expect 64 "not UTF-8" "$vmtwin" rename vm1 $'B\xfcro'
+	expect 3 "vmtwind" "$vmtwin" rename vm1 "Büro (alt)"
 	expect 64 "has no name" "$vmtwin" snapshot vm1 before-update
 	expect 64 "name a unit" "$vmtwin" snapshot --delete
 	for other in --list --delete; do expect 64 "only for making a snapshot" "$vmtwin" snapshot vm1 --no-freeze "$other"; done

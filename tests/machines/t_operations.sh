@@ -93,6 +93,9 @@ after_keep_two_vms_apart() {
 	need "that is ended" type_line host1 "vmtwin set vm1 prefer= && vmtwin set vm3 prefer="
 }
 after_a_larger_disk() { check "it has 200 GiB" says 0 "Capacity: *$((200 << 30))" on "${ran_on[vm1]}" virsh domblkinfo vm1 vdb; }
+before_insert_a_cd() { type_step "an image" both "head -c 1M /dev/zero >/root/tools.iso"; }
+block_remove_a_disk_1() { type_line "$(hosts_for vm1)" "$(blocks "$1" | sed -n "s/^$2 $3 //p") --yes"; }
+after_remove_a_disk() { check "its image is listed" says 0 unused/more.qcow2 on host1 vmtwin leftovers vm1; }
 # vm3 ignores the request from now on.
 before_the_ups_runs_out() {
 	stubborn=vm3
@@ -167,13 +170,8 @@ after_backup_and_restore() {
 	need "and started" type_line host1 "vmtwin start vm3"
 }
 
-block_rename_a_vm_1() {
-	local spare
-	find_vms
-	spare=$(other "${ran_on[vm2]}") ran_on[erp]=${ran_on[vm2]}
-	type_block "$@"
+after_rename_a_vm() {
 	vms="vm1 erp vm3"
-	check "the old copy is deleted" host host1 "vmtwin leftovers --delete $spare:$images/vm2 --yes"
 	need "it starts on the other host" type_line host1 "vmtwin move erp"
 	check "with its TPM" has_its_tpm erp
 }
@@ -198,7 +196,7 @@ after_give_a_vm_back() {
 block_delete_a_vm_1() { type_line host1 "$(blocks "$1" | sed -n "s/^$2 $3 //p") --yes"; }
 after_delete_a_vm() {
 	local host
-	for host in host1 host2; do check "$host has nothing of erp" says_nothing on $host find $images /etc/libvirt/qemu -name 'erp*'; done
+	for host in host1 host2; do check "$host has nothing of erp" says_nothing on $host find $images /etc/libvirt/qemu -name 'erp*' -o -name 'vm2*'; done
 	need "vm1 gets its defaults" type_line host1 "vmtwin set vm1 guest_check="
 	vms=vm1
 }

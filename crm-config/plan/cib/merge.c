@@ -29,12 +29,7 @@ static bool is_copier_of(const char *clone, const char *vm_id)
 	       (strcmp(clone + n, "-mirror-clone") == 0 || strcmp(clone + n, "-drbd-clone") == 0);
 }
 
-/*
- * Returns true for a constraint that vmtwin-config makes: one between a unit's VM and its mirror,
- * or a rule with an id that it assigns. The administrator's own constraints, even between two
- * units, and those of `pcs resource move` are not ours.
- */
-static bool is_ours(const xmlNode *n, const char *const *owned)
+bool config_constraint_is_ours(const xmlNode *n, const char *const *owned)
 {
 	static const char *const rules[] = {"prefer", "ping", "hosts"};
 	const char *rsc = vt_xml_attr(n, "rsc");
@@ -93,7 +88,7 @@ static bool merge_constraints(xmlNode *in, const xmlDoc *wanted_doc, const char 
 	for (xmlNode *n = in->children, *next; n; n = next) {
 		next = n->next;
 		if (n->type == XML_ELEMENT_NODE &&
-		    (is_ours(n, owned) || is_version_of_one(n, wanted) ||
+		    (config_constraint_is_ours(n, owned) || is_version_of_one(n, wanted) ||
 		     is_of_twin(n, wanted_doc)) &&
 		    !is_wanted(n, wanted))
 			config_merge_drop(n);

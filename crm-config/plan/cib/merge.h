@@ -46,5 +46,10 @@ bool config_remove_copy_colocations(xmlDoc *current, const char *const *copies);
  * groups, sets and tags that become empty. Returns true if any of the resources existed.
  */
 bool config_remove_resources(xmlDoc *current, const char *const *owned);
+/*
+ * Returns the id of a group, constraint or tag that names one of these resources and that
+ * vmtwin-config would not make again, or NULL. The text is current's.
+ */
+const char *config_foreign_reference(const xmlDoc *current, const char *const *owned);
 
 #endif

@@ -10,6 +10,12 @@
 bool config_merge_same(const xmlNode *a, const xmlNode *b);
 /* Returns the child of section that has the same normal form as wanted, or NULL. */
 xmlNode *config_find_same(const xmlNode *section, const xmlNode *wanted);
+/*
+ * Returns true for a constraint that vmtwin-config makes for these resources: one between a unit's
+ * VM and its mirror, or a rule with an id that it assigns. The administrator's own constraints,
+ * even between two units, and those of `pcs resource move` are not ours.
+ */
+bool config_constraint_is_ours(const xmlNode *n, const char *const *owned);
 /* Returns true if id is in the NULL-terminated list ids. */
 bool config_is_among(const char *const *ids, const char *id);
 /*

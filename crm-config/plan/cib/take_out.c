@@ -99,3 +99,32 @@ bool config_remove_resources(xmlDoc *current, const char *const *owned)
 	}
 	return found;
 }
+
+static bool is_foreign(const xmlNode *n, const char *const *owned)
+{
+	const char *const follower[] = {vt_xml_attr(n, "then"), NULL};
+	if (n->type != XML_ELEMENT_NODE || config_constraint_is_ours(n, owned) ||
+	    config_constraint_is_ours(n, follower))
+		return false;
+	for (const char *const *id = owned; *id; id++)
+		if (names(n, *id) || find_reference(n, *id))
+			return true;
+	return false;
+}
+
+const char *config_foreign_reference(const xmlDoc *current, const char *const *owned)
+{
+	static const char *const sections[] = {"constraints", "tags"};
+	for (const char *const *id = owned; *id; id++) {
+		const xmlNode *n = config_resource_of_id(config_section(current, "resources"), *id);
+		if (n && vt_xml_is(n->parent, "group"))
+			return vt_xml_attr(n->parent, "id");
+	}
+	for (size_t i = 0; i < sizeof sections / sizeof sections[0]; i++) {
+		const xmlNode *section = config_section(current, sections[i]);
+		for (const xmlNode *n = section ? section->children : NULL; n; n = n->next)
+			if (is_foreign(n, owned))
+				return vt_xml_attr(n, "id");
+	}
+	return NULL;
+}

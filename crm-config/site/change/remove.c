@@ -71,6 +71,8 @@ static void note_results(const struct removal *r)
 		last = last ? last : host_of(r->crm, *id, true);
 		r->job->drbd |= strcmp(*id, drbd) == 0;
 	}
+	const char *foreign = config_foreign_reference(r->before, r->owned.id);
+	vt_xml_copy(r->job->foreign, sizeof r->job->foreign, foreign ? foreign : "");
 	vt_xml_copy(r->job->last, sizeof r->job->last, last ? last : "");
 }
 

@@ -17,7 +17,8 @@ struct config_remove {
 	/* Results. */
 	bool changed; /* also after a failure: something was stopped or deleted, or may have been */
 	bool drbd;    /* the unit's storage */
-	char last[PACEMAKER_NAME_MAX]; /* the host with the good copy; "": it is not known */
+	char last[PACEMAKER_NAME_MAX];	  /* the host with the good copy; "": it is not known */
+	char foreign[PACEMAKER_NAME_MAX]; /* see config_foreign_reference(); "": there is none */
 };
 
 /*

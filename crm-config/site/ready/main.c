@@ -35,6 +35,7 @@
 #include "base/report/conditions.h"
 #include "crm-config/site/ready/judge.h"
 #include "crm-config/site/ready/lacks.h"
+#include "crm-config/site/ready/memory.h"
 #include "crm-config/site/ready/moves.h"
 #include "crm-config/site/ready/pace.h"
 #include "crm-config/site/ready/stop.h"
@@ -382,6 +383,8 @@ int main(int argc, char **argv)
 		return ready_may_stop(argv[2], argv[3]);
 	if (argc == 5 && strcmp(argv[1], "--may-start") == 0)
 		return ready_may_start(argv[2], argv[3], argv[4]);
+	if (argc == 4 && strcmp(argv[1], "--spare-memory") == 0)
+		return ready_print_spare_memory();
 	if (argc == 3 && strcmp(argv[1], "--try") == 0)
 		return ready_try_unit(argv[2]);
 	if (argc != 5 || strcmp(argv[1], "--fd") != 0) {

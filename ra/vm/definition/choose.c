@@ -6,15 +6,11 @@
 
 #include "base/conf/trust.h"
 #include "base/os/domain_files.h"
-#include "base/os/replace.h"
 #include "base/text/shell.h"
 #include "ra/vm/start/refuse.h"
 #include "vm/definition/portable.h"
 #include "vm/files/file.h"
 #include "vm/inventory/edits.h"
-
-/* The suffix of the file that keeps a change in libvirt which was not used. */
-#define LIBVIRTS ".libvirt"
 
 /*
  * Accepts a file that other users could have written, if it equals libvirt's definition from the
@@ -50,13 +46,12 @@ static enum ocf_code check_file(const struct vm *vm, const struct records *r, co
 	return OCF_SUCCESS;
 }
 
-static void keep_aside(const struct vm *vm, const char *libvirts)
+static void keep_aside(const struct vm *vm, const struct records *r, const char *libvirts)
 {
-	int rc = vt_write_file(VT_WORD("%s" LIBVIRTS, vm->config),
-			       (struct vt_new_file){libvirts, strlen(libvirts), .mode = 0600});
+	int rc = records_keep_aside(r, libvirts);
 	vm_log_to_both(vm, "warning",
 		       "libvirt's definition of domain %s was changed on this host, but the VM is "
-		       "started from %s; libvirt's %s kept as %s" LIBVIRTS "%s%s",
+		       "started from %s; libvirt's %s kept as %s" RECORDS_ASIDE "%s%s",
 		       vm->domain, vm->config, rc == 0 ? "is" : "can't be", vm->config,
 		       rc == 0 ? "" : ": ", rc == 0 ? "" : strerror(-rc));
 }
@@ -115,6 +110,6 @@ char *vm_choose_definition(struct vm *vm, struct records *r, virDomainPtr known,
 			vm->domain, vm->config);
 	char *xml = choose_images(vm, r, edit == RECORDS_EDITED ? libvirts : r->xml, code);
 	if (xml && libvirts && edit == RECORDS_EDITED_ASIDE)
-		keep_aside(vm, libvirts);
+		keep_aside(vm, r, libvirts);
 	return xml;
 }

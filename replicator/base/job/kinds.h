@@ -17,7 +17,11 @@ enum vt_job_kind {
 	VT_JOB_MOVE,
 	VT_JOB_MOVE_BY_RESTART,
 	VT_JOB_SET,
+	VT_JOB_SET_MACHINE,
+	VT_JOB_EDIT,
+	VT_JOB_RENAME,
 	VT_JOB_ADD_DISK,
+	VT_JOB_REMOVE_DISK,
 	VT_JOB_GROW_DISK,
 	VT_JOB_IMPORT_DISK,
 	VT_JOB_TUNE_DISKS,
@@ -59,15 +63,16 @@ enum vt_job_need {
 	VT_NEEDS_VM = 1 << 0,	       /* the cluster has and manages the unit's VM */
 	VT_NEEDS_MIRROR = 1 << 1,      /* the unit is not on DRBD */
 	VT_NEEDS_RUNNING = 1 << 2,     /* the VM runs */
-	VT_NEEDS_PEER = 1 << 3,	       /* the other host is online */
-	VT_NEEDS_RELEASE = 1 << 4,     /* the other host reads records of jobs, unless it is away */
-	VT_NEEDS_LIBVIRT = 1 << 5,     /* libvirt answers, and the job gets a connection */
-	VT_NEEDS_ALL_FILES = 1 << 6,   /* QEMU holds no only copy of a file */
-	VT_NEEDS_NO_FORK = 1 << 7,     /* one host's copy has all that the other has */
-	VT_NEEDS_NO_FOLLOWER = 1 << 8, /* no other unit starts after this one */
-	VT_NEEDS_NO_USERS = 1 << 9,    /* only the VM has the unit's files open */
-	VT_NEEDS_SHUTDOWN = 1 << 10,   /* the guest can be shut down, and that loses no data */
-	VT_NEEDS_RESTART = 1 << 11,    /* the same, and it would start again */
+	VT_NEEDS_REST = 1 << 3,	       /* a start that is under way has ended */
+	VT_NEEDS_PEER = 1 << 4,	       /* the other host is online */
+	VT_NEEDS_RELEASE = 1 << 5,     /* the other host reads records of jobs, unless it is away */
+	VT_NEEDS_LIBVIRT = 1 << 6,     /* libvirt answers, and the job gets a connection */
+	VT_NEEDS_ALL_FILES = 1 << 7,   /* QEMU holds no only copy of a file */
+	VT_NEEDS_NO_FORK = 1 << 8,     /* one host's copy has all that the other has */
+	VT_NEEDS_NO_FOLLOWER = 1 << 9, /* no other unit starts after this one */
+	VT_NEEDS_NO_USERS = 1 << 10,   /* only the VM has the unit's files open */
+	VT_NEEDS_SHUTDOWN = 1 << 11,   /* the guest can be shut down, and that loses no data */
+	VT_NEEDS_RESTART = 1 << 12,    /* the same, and it would start again */
 };
 
 enum vt_job_trait {
@@ -102,7 +107,12 @@ enum vt_job_phase {
 	VT_RESTART_STARTING,
 	VT_MOVE_PULLING,
 	VT_SET_APPLYING,
+	VT_RENAME_STOPPING,
+	VT_RENAME_VM,
+	VT_RENAME_UNIT,
+	VT_RENAME_RETURNING,
 	VT_ADD_DISK_ADDING,
+	VT_REMOVE_DISK_REMOVING,
 	VT_IMPORT_DISK_COPYING,
 	VT_IMPORT_DISK_SWITCHING,
 	VT_REPAIR_DISKS_REPAIRING,

@@ -12,6 +12,7 @@
 #include <time.h>
 #include <unistd.h>
 
+#include "base/os/dir.h"
 #include "base/os/replace.h"
 #include "base/paths.h"
 #include "base/report/states.h"
@@ -231,11 +232,25 @@ int64_t vt_outcome_awaited(const char *unit, bool configured)
 	return first;
 }
 
+static void rename_file(const char *unit, const char *new_unit, const char *suffix)
+{
+	char from[PATH_MAX], to[PATH_MAX];
+	rename(path_of(unit, suffix, from), path_of(new_unit, suffix, to));
+}
+
+void vt_outcome_rename(const char *unit, const char *new_unit)
+{
+	for (enum vt_outcome_kind k = 0; k < VT_OUTCOMES; k++)
+		rename_file(unit, new_unit, vt_outcome_table[k].suffix);
+	rename_file(unit, new_unit, PICTURE);
+	rename_file(unit, new_unit, AWAITED);
+	dir_flush(VT_OUTCOME_DIR);
+}
+
 void vt_outcome_forget(const char *unit)
 {
-	char path[PATH_MAX], former[PATH_MAX];
-	const char *read_back = vt_outcome_table[VT_READ_BACK].suffix;
-	rename(path_of(unit, read_back, path), path_of(VT_FORMER_UNIT, read_back, former));
+	char path[PATH_MAX];
+	rename_file(unit, VT_FORMER_UNIT, vt_outcome_table[VT_READ_BACK].suffix);
 	for (enum vt_outcome_kind k = 0; k < VT_OUTCOMES; k++)
 		unlink(path_of(unit, vt_outcome_table[k].suffix, path));
 	unlink(path_of(unit, PICTURE, path));

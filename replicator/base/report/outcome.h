@@ -111,6 +111,8 @@ void vt_events_dir_make(void);
  * of the repository passes to VT_FORMER_UNIT.
  */
 void vt_outcome_forget(const char *unit);
+/* Gives all outcomes of a unit to its new name. */
+void vt_outcome_rename(const char *unit, const char *new_unit);
 
 /*
  * Adds the outcome's members to the JSON object `to`, in the form in which it is stored, sent and

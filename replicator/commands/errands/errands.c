@@ -66,6 +66,7 @@ static const struct errand_row {
     {"arrival", errand_judge_arrival, UNIT, false},
     {"may-stop", errand_may_stop, HOST, false},
     {"may-start", errand_may_start, UNIT, false},
+    {"spare-memory", errand_show_spare_memory, UNIT, false},
     {"trial", errand_make_trial, UNIT, false},
     {"move-failed", errand_note_failed_move, UNIT, false},
     {"net-start", errand_start_network, NEW_UNIT, true},

@@ -38,7 +38,7 @@ errand_fn errand_show_file, errand_create, errand_try_create, errand_set, errand
     errand_leave_old_copy, errand_start_network, errand_keep_network;
 /* judge.c */
 errand_fn errand_lacks, errand_judge_arrival, errand_may_stop, errand_may_start, errand_make_trial,
-    errand_note_failed_move;
+    errand_note_failed_move, errand_show_spare_memory;
 /* show.c */
 errand_fn errand_show_log, errand_show_room, errand_show_picture, errand_show_installing;
 /* jobs.c */

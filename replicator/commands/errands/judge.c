@@ -77,6 +77,11 @@ enum exit_code errand_may_start(struct errand_task *t)
 	return code;
 }
 
+enum exit_code errand_show_spare_memory(struct errand_task *t)
+{
+	return ask_judge(t, ERRAND_LIMIT_MS, "--spare-memory", NULL);
+}
+
 enum exit_code errand_make_trial(struct errand_task *t)
 {
 	const char *const judge = VT_READY_PATH;

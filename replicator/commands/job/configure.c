@@ -93,18 +93,42 @@ enum exit_code job_add(struct job *job, const char *unit, bool stays_off)
 	return apply_units(job, NULL, ARGV(unit), stays_off);
 }
 
-enum exit_code job_remove(struct job *job, bool dry_run)
+static enum exit_code remove_unit(struct job *job, struct config_remove *removal)
 {
 	struct vt_fail fail = {};
-	struct config_remove removal = {.unit = job->subject, .dry_run = dry_run};
-	removal.out = removal.errors = open_output_stream(job);
-	if (!removal.out)
+	removal->unit = job->subject;
+	removal->out = removal->errors = open_output_stream(job);
+	if (!removal->out)
 		return job_fail(job, "out of memory");
-	bool done = config_remove(&removal, &fail) == EX_DONE;
-	fclose(removal.out);
+	bool done = config_remove(removal, &fail) == EX_DONE;
+	fclose(removal->out);
 	if (!done)
 		return refuse(job, &fail);
 	return EX_DONE;
+}
+
+enum exit_code job_remove(struct job *job, bool dry_run)
+{
+	return remove_unit(job, &(struct config_remove){.dry_run = dry_run});
+}
+
+enum exit_code job_may_return(struct job *job)
+{
+	struct config_remove removal = {.dry_run = true};
+	if (remove_unit(job, &removal) != EX_DONE)
+		return EX_FAILED;
+	if (removal.foreign[0])
+		return job_fail(job,
+				"the cluster's group, constraint or tag %s names it, and would "
+				"lose "
+				"it. Take it out of that with pcs, and put it back afterwards",
+				removal.foreign);
+	struct draft draft = {.dir = ""};
+	enum exit_code code = draft_begin(job, &draft, "");
+	if (code == EX_DONE)
+		code = job_apply(job, &draft, ARGV(job->subject));
+	draft_end(&draft);
+	return code;
 }
 
 /* Ctrl-C during the guest's shutdown may mean that this is the wrong VM. */

@@ -40,6 +40,11 @@ enum exit_code job_add(struct job *job, const char *unit, bool stays_off);
  */
 enum exit_code job_remove(struct job *job, bool dry_run);
 /*
+ * Checks that the unit can be removed, and then be added again with all that the cluster has for
+ * it. Returns an exit code.
+ */
+enum exit_code job_may_return(struct job *job);
+/*
  * Enters the phase, shuts the VM down, and removes its unit from the cluster. Ctrl-C ends that, and
  * says how to keep the VM. Returns an exit code.
  */

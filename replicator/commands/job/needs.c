@@ -106,21 +106,28 @@ static bool starts_after(const char *follower, const char *unit)
 	return g_strv_contains((const char *const *)earlier, unit);
 }
 
-static enum exit_code need_no_follower(struct job *job)
+char **needs_followers(const char *unit)
 {
+	g_autoptr(GStrvBuilder) followers = g_strv_builder_new();
 	char **names = NULL;
-	enum exit_code code = EX_DONE;
 	int count = vt_unit_files(VT_UNIT_DIR, &names);
-	for (int i = 0; i < count && code == EX_DONE; i++)
-		if (starts_after(names[i], job->unit))
-			code =
-			    job_fail(job,
-				     "%s starts after it; first take it out of that unit's "
-				     "start_after, as by `%s`",
-				     names[i], VT_SHELL("vmtwin", "set", names[i], "start_after="));
+	for (int i = 0; i < count; i++)
+		if (starts_after(names[i], unit))
+			g_strv_builder_add(followers, names[i]);
 	if (count >= 0)
 		vt_unit_files_free(names, count);
-	return code;
+	return g_strv_builder_end(followers);
+}
+
+static enum exit_code need_no_follower(struct job *job)
+{
+	g_auto(GStrv) followers = needs_followers(job->unit);
+	if (!followers[0])
+		return EX_DONE;
+	return job_fail(job,
+			"%s starts after it; first take it out of that unit's start_after, as by "
+			"`%s`",
+			followers[0], VT_SHELL("vmtwin", "set", followers[0], "start_after="));
 }
 
 static enum exit_code need_no_users(struct job *job)
@@ -145,11 +152,16 @@ enum exit_code needs_check(struct job *job)
 		enum vt_job_need need;
 		enum exit_code (*check)(struct job *job);
 	} checks[] = {
-	    {VT_NEEDS_RUNNING, need_running},	      {VT_NEEDS_PEER, need_peer},
-	    {VT_NEEDS_RELEASE, need_release},	      {VT_NEEDS_LIBVIRT, need_libvirt},
-	    {VT_NEEDS_ALL_FILES, need_all_files},     {VT_NEEDS_NO_FORK, need_no_fork},
-	    {VT_NEEDS_NO_FOLLOWER, need_no_follower}, {VT_NEEDS_NO_USERS, need_no_users},
-	    {VT_NEEDS_SHUTDOWN, need_shutdown},	      {VT_NEEDS_RESTART, need_shutdown},
+	    {VT_NEEDS_RUNNING | VT_NEEDS_REST, need_running},
+	    {VT_NEEDS_PEER, need_peer},
+	    {VT_NEEDS_RELEASE, need_release},
+	    {VT_NEEDS_LIBVIRT, need_libvirt},
+	    {VT_NEEDS_ALL_FILES, need_all_files},
+	    {VT_NEEDS_NO_FORK, need_no_fork},
+	    {VT_NEEDS_NO_FOLLOWER, need_no_follower},
+	    {VT_NEEDS_NO_USERS, need_no_users},
+	    {VT_NEEDS_SHUTDOWN, need_shutdown},
+	    {VT_NEEDS_RESTART, need_shutdown},
 	};
 	for (size_t i = 0; i < G_N_ELEMENTS(checks); i++)
 		if (needs(job, checks[i].need) && checks[i].check(job) != EX_DONE)

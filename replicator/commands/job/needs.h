@@ -16,4 +16,7 @@ enum exit_code needs_find_unit(struct job *job);
 /* Checks all other needs, on the job's host. */
 enum exit_code needs_check(struct job *job);
 
+/* Returns the units that start after this one. The caller frees them with g_strfreev(). */
+char **needs_followers(const char *unit);
+
 #endif

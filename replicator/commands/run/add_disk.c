@@ -7,37 +7,22 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "commands/run/disks.h"
+#include "commands/run/definition.h"
 #include "commands/job/gate.h"
 #include "commands/job/room.h"
 #include "commands/job/rules.h"
 #include "vm/definition/tuning.h"
+#include "vm/disks/disks.h"
 
 #define EMPTY_BYTES (2u << 20) /* an empty image of the largest size takes less */
-#define NOW_AND_LATER (VIR_DOMAIN_AFFECT_LIVE | VIR_DOMAIN_AFFECT_CONFIG)
 
 static const char *first_bus(const struct disks *d)
 {
-	for (const struct def_disk *disk = d->live.disks; disk; disk = disk->next)
+	const struct def_vm *def = d->live.valid ? &d->live : &d->defined;
+	for (const struct def_disk *disk = def->disks; disk; disk = disk->next)
 		if (!disk->drive && !disk->lun)
 			return disk->bus;
 	return "virtio";
-}
-
-static char target_letter(const char *bus)
-{
-	if (strcmp(bus, "virtio") == 0)
-		return 'v';
-	return strcmp(bus, "ide") == 0 ? 'h' : 's';
-}
-
-static bool find_target(const struct disks *d, const char *bus, char target[4])
-{
-	snprintf(target, 4, "%cda", target_letter(bus));
-	for (; target[2] <= 'z'; target[2]++)
-		if (!def_disk(&d->live, target) && !def_disk(&d->defined, target))
-			return true;
-	return false;
 }
 
 /* Returns the id of a new I/O thread for a virtio disk (tuning.h), or 0 if it gets none. */
@@ -45,8 +30,10 @@ static unsigned add_iothread(const struct disks *d, const char *bus)
 {
 	if (strcmp(bus, "virtio") != 0 || vm_common_qemu_major(d->job.conn) < VM_QEMU_FOR_IOTHREADS)
 		return 0;
-	unsigned id = MAX(vm_next_iothread(&d->live), vm_next_iothread(&d->defined));
-	if (virDomainAddIOThread(d->dom, id, NOW_AND_LATER) < 0)
+	unsigned id = vm_next_iothread(&d->defined);
+	if (d->live.valid)
+		id = MAX(id, vm_next_iothread(&d->live));
+	if (virDomainAddIOThread(d->dom, id, definition_now_and_later(d)) < 0)
 		return 0;
 	return id;
 }
@@ -85,7 +72,7 @@ static enum exit_code tune_for_next_start(struct disks *d, const char *target)
 static enum exit_code attach(struct disks *d, const char *xml, const char *path, const char *target)
 {
 	struct vt_fail why = {};
-	if (virDomainAttachDeviceFlags(d->dom, xml, NOW_AND_LATER) < 0) {
+	if (virDomainAttachDeviceFlags(d->dom, xml, definition_now_and_later(d)) < 0) {
 		vt_fail(&why, -1, "%s", virGetLastErrorMessage());
 		if (virDomainAttachDeviceFlags(d->dom, xml, VIR_DOMAIN_AFFECT_CONFIG) < 0)
 			return disks_fail(d, "add the disk");
@@ -116,23 +103,15 @@ static enum exit_code add_image(struct disks *d, const char *path, const char *t
 	free(xml);
 	/* libvirt refuses this if the disk has been attached after all. */
 	if (code != EX_DONE && iothread)
-		virDomainDelIOThread(d->dom, iothread, NOW_AND_LATER);
+		virDomainDelIOThread(d->dom, iothread, definition_now_and_later(d));
 	return code;
-}
-
-static bool has_image(const struct def_vm *def, const char *path)
-{
-	const struct def_disk *disk = def->disks;
-	while (disk && strcmp(disk->image.file, path) != 0)
-		disk = disk->next;
-	return disk != NULL;
 }
 
 /* If libvirt's answer was lost, the VM may have the image all the same. */
 static void drop_unused(struct disks *d, const char *path)
 {
 	if (!path[0] || disks_refresh(d) != EX_DONE || !add_disk_has_made(&d->job.conf, path) ||
-	    has_image(&d->live, path) || has_image(&d->defined, path))
+	    disks_uses(d, path))
 		return;
 	int fd = open(path, O_RDONLY | O_NOFOLLOW | O_CLOEXEC);
 	if (fd < 0)
@@ -168,7 +147,9 @@ static const char *find_earlier(const struct disks *d)
 
 static enum exit_code add(struct disks *d)
 {
-	char target[4], name[VT_UNIT_NAME_MAX + 16], *path = d->job.record.image;
+	char target[VM_TARGET_TEXT], name[VT_UNIT_NAME_MAX + 16], *path = d->job.record.image;
+	if (definition_open(d) != EX_DONE)
+		return EX_FAILED;
 	if (job_resumed_phase(&d->job))
 		drop_unused(d, d->job.earlier.image);
 	const char *bus = first_bus(d), *earlier = find_earlier(d);
@@ -177,9 +158,9 @@ static enum exit_code add(struct disks *d)
 			  "has an empty disk of %s already: %s. To add another one, let the guest "
 			  "partition that first",
 			  d->size, earlier);
-		return EX_DONE;
+		return definition_save(d);
 	}
-	if (!find_target(d, bus, target))
+	if (!vm_disks_free_target(&d->live, &d->defined, bus, target))
 		return job_fail(&d->job, "it has 26 disks on the bus %s already", bus);
 	snprintf(name, sizeof name, "%s-%s.qcow2", d->job.conf.name, target);
 	const struct room_need need = {&d->job.conf, "a new disk", EMPTY_BYTES, EMPTY_BYTES};
@@ -192,10 +173,13 @@ static enum exit_code add(struct disks *d)
 				      ARGV(QEMU_IMG, "create", "-q", "-f", "qcow2", path, d->size));
 	if (code == EX_DONE)
 		code = add_image(d, path, target, bus);
-	if (code == EX_DONE)
-		return tune_for_next_start(d, target);
-	drop_unused(d, path);
-	return code;
+	if (code != EX_DONE) {
+		drop_unused(d, path);
+		return code;
+	}
+	if (tune_for_next_start(d, target) != EX_DONE)
+		return EX_FAILED;
+	return definition_save(d);
 }
 
 enum exit_code add_disk_command(const struct vt_call *call)
@@ -208,8 +192,7 @@ enum exit_code add_disk_command(const struct vt_call *call)
 
 const char add_disk_help[] =
     "Usage: vmtwin add-disk UNIT SIZE\n\n"
-    "Gives the running VM an empty disk of SIZE, such as 500M, 100G or 2T. It is a qcow2 "
-    "image\n"
-    "in the unit's directory, on the same bus as the VM's first disk. If the disk cannot be\n"
-    "plugged in while the VM runs, the command says so, and the guest gets it at its next "
+    "Gives the VM an empty disk of SIZE, such as 500M, 100G or 2T. It is a qcow2 image in the\n"
+    "unit's directory, on the same bus as the VM's first disk. If the disk cannot be plugged in\n"
+    "while the VM runs, the command says so, and the guest gets it at its next "
     "start.\n\n" DISKS_EXIT_CODES;

@@ -7,8 +7,11 @@
 #include <sys/stat.h>
 
 #include "vm/disks/disks.h"
+#include "vm/disks/restoring.h"
 #include "vm/disks/volume.h"
+#include "vm/files/file.h"
 #include "vm/running/domain.h"
+#include "vm/unit/dirs.h"
 #include "commands/job/gate.h"
 
 #define SIZE_MAX_MIB (64ull << 20)
@@ -48,6 +51,10 @@ enum exit_code disks_refresh(struct disks *d)
 	bool read = read_xml(d, 0, &d->live) && read_xml(d, VIR_DOMAIN_XML_INACTIVE, &d->defined);
 	if (!read)
 		return disks_fail(d, "return the VM's definition");
+	if (!d->live.live) {
+		def_free(&d->live);
+		d->live = def_read(NULL);
+	}
 	return EX_DONE;
 }
 
@@ -57,17 +64,43 @@ struct vt_walk disks_walk(const struct disks *d, const struct def_vm *def)
 						       d->job.conf.directory));
 }
 
-enum exit_code disks_define(struct disks *d)
+enum exit_code disks_define_as(struct disks *d, const char *xml)
 {
-	char *xml = vm_disks_format_xml(d->defined.doc);
-	virDomainPtr dom = NULL;
-	if (xml)
-		dom = virDomainDefineXML(d->job.conn, xml);
-	free(xml);
+	virDomainPtr dom = virDomainDefineXML(d->job.conn, xml);
 	if (!dom)
 		return disks_fail(d, "accept the new definition");
 	virDomainFree(dom);
 	return EX_DONE;
+}
+
+enum exit_code disks_define(struct disks *d)
+{
+	g_autofree char *xml = vm_disks_format_xml(d->defined.doc);
+	return disks_define_as(d, xml);
+}
+
+static bool has_file(const struct disks *d, const struct def_vm *def, const char *path)
+{
+	struct vt_walk walk = disks_walk(d, def);
+	for (const struct vt_layer *l; (l = vt_layers_next(&walk));)
+		if (strcmp(l->path, path) == 0 || strcmp(l->name, path) == 0)
+			return true;
+	return false;
+}
+
+bool disks_uses(const struct disks *d, const char *path)
+{
+	return has_file(d, &d->live, path) || has_file(d, &d->defined, path);
+}
+
+enum exit_code disks_refuse_unknown(const struct disks *d, const struct def_vm *def)
+{
+	g_autoptr(GString) known = g_string_new("");
+	for (const struct def_disk *disk = def->disks; disk; disk = disk->next)
+		if (disk->lasting)
+			g_string_append_printf(known, " %s", disk->target);
+	return job_fail(&d->job, "it has no disk '%s' that it writes to; its disks are:%s",
+			d->argument, known->str);
 }
 
 enum exit_code disks_new_path(const struct disks *d, const char *name, char path[VT_PATH_MAX])
@@ -90,6 +123,23 @@ enum exit_code disks_new_path(const struct disks *d, const char *name, char path
 			return job_fail(&d->job, "%s: %s", path, strerror(error));
 		snprintf(number, sizeof number, "-%u", i);
 	}
+}
+
+enum exit_code disks_set_aside(const struct disks *d, const char *path)
+{
+	const struct job *job = &d->job;
+	char kept[VT_PATH_MAX];
+	int rc = dir_make(VT_WORD("%s/" VM_UNUSED_DIR, job->conf.directory), 0755);
+	if (rc == 0 &&
+	    disks_new_path(d, VT_WORD(VM_UNUSED_DIR "/%s", vm_file_name(path)), kept) != EX_DONE)
+		return EX_FAILED;
+	if (rc == 0)
+		rc = dir_move(path, kept, false);
+	if (rc < 0)
+		return job_fail(job, "cannot set %s aside: %s", path, strerror(-rc));
+	job_print(job, "%s is set aside as %s; `%s` lists it until you delete it",
+		  vm_file_name(path), kept, VT_SHELL("vmtwin", "leftovers", job->unit));
+	return EX_DONE;
 }
 
 static enum exit_code open_domain(struct disks *d)
@@ -120,5 +170,7 @@ static enum exit_code change(void *ctx)
 
 enum exit_code disks_run(const struct vt_call *call, enum vt_job_kind kind, struct disks *d)
 {
-	return gate_run(&d->job, call, &(struct job_plan){kind, .steps = change, .ctx = d});
+	return gate_run(&d->job, call,
+			&(struct job_plan){kind, d->dry_run, .ask = d->ask, .steps = change,
+					   .ctx = d});
 }

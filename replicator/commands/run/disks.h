@@ -1,8 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * The shared parts of the commands that change a VM's disks. They run on the VM's host, and the
- * VM's agent saves their changes of the definition. Functions that return an exit code have
- * printed the error.
+ * The shared parts of the commands that change a VM's disks or its definition. They run on the
+ * unit's primary. Functions that return an exit code have printed the error.
  */
 #ifndef VMTWIN_COMMANDS_RUN_DISKS_H
 #define VMTWIN_COMMANDS_RUN_DISKS_H
@@ -22,7 +21,9 @@ struct disks {
 	char size[VT_QUANTITY_TEXT];
 	uint64_t size_mib;
 	enum exit_code (*change)(struct disks *d);
-	/* If the VM is off, dom is NULL, and `live` and `defined` are not valid. */
+	enum exit_code (*ask)(void *d); /* as in struct job_plan */
+	bool dry_run;
+	/* If the VM is off, `live` is not valid; nor are the others before definition_open(). */
 	virDomainPtr dom;
 	struct def_vm live, defined; /* as they were last read */
 };
@@ -43,6 +44,14 @@ struct vt_walk disks_walk(const struct disks *d, const struct def_vm *def);
  * code.
  */
 enum exit_code disks_define(struct disks *d);
+/* Does the same from a text. */
+enum exit_code disks_define_as(struct disks *d, const char *xml);
+/* Returns true if a disk or drive of d->live or d->defined has this file, in any layer. */
+bool disks_uses(const struct disks *d, const char *path);
+/* Moves a file of the unit to the leftovers, and says so. Returns an exit code. */
+enum exit_code disks_set_aside(const struct disks *d, const char *path);
+/* Prints the error that def has no disk d->argument. Returns EX_FAILED. */
+enum exit_code disks_refuse_unknown(const struct disks *d, const struct def_vm *def);
 /* Prints the error "libvirt does not DOING", with libvirt's last error. Returns EX_FAILED. */
 enum exit_code disks_fail(const struct disks *d, const char *doing);
 /*

@@ -12,22 +12,22 @@
 #define LOCK_MS 30000
 #define TABLES_BYTES (2u << 20) /* the new space itself is a hole */
 
+struct growth {
+	struct disks d;
+	bool adds; /* its size is added to the present one */
+};
+
 static enum exit_code find_image(const struct disks *d, const struct def_vm *def,
 				 struct vt_layer *image)
 {
-	char known[256] = "";
 	struct vt_walk walk = disks_walk(d, def);
 	for (const struct vt_layer *l; (l = vt_layers_next(&walk));) {
-		if (!vt_layer_is_top(l) || !l->disk->lasting)
-			continue;
-		if (strcmp(l->target, d->argument) == 0) {
+		if (vt_layer_is_top(l) && l->disk->lasting && strcmp(l->target, d->argument) == 0) {
 			*image = *l;
 			return EX_DONE;
 		}
-		snprintf(known + strlen(known), sizeof known - strlen(known), " %s", l->target);
 	}
-	job_fail(&d->job, "it has no disk '%s' that it writes to; its disks are:%s", d->argument,
-		 known);
+	disks_refuse_unknown(d, def);
 	return EX_FAILED;
 }
 
@@ -76,11 +76,14 @@ static enum exit_code grow_in(struct disks *d, const struct records *records,
 				VT_SHELL("vmtwin", "status", d->job.conf.name));
 	if (find_size(d, &image, &before) != EX_DONE)
 		return EX_FAILED;
+	if (((struct growth *)d)->adds)
+		after += before;
 	vt_size_text(before, size);
 	if (after < before)
 		return job_fail(job,
-				"disk %s has %s, so %s would cut it off. Give its new total size",
-				image.target, size, d->size);
+				"disk %s has %s, so %s would cut it off. Give its new total size, "
+				"or +%s to add that much",
+				image.target, size, d->size, d->size);
 	if (after == before) {
 		job_print(job, "disk %s has %s already", image.target, size);
 		return EX_DONE;
@@ -129,14 +132,15 @@ static enum exit_code grow(struct disks *d)
 
 enum exit_code grow_disk_command(const struct vt_call *call)
 {
-	struct disks d = {.argument = call->argument[1], .change = grow};
-	if (disks_read_size(&d, call->argument[2]) != EX_DONE)
+	const char *size = call->argument[2];
+	struct growth g = {{.argument = call->argument[1], .change = grow}, size[0] == '+'};
+	if (disks_read_size(&g.d, size + g.adds) != EX_DONE)
 		return EX_BAD_USAGE;
-	return disks_run(call, VT_JOB_GROW_DISK, &d);
+	return disks_run(call, VT_JOB_GROW_DISK, &g.d);
 }
 
 const char grow_disk_help[] =
     "Usage: vmtwin grow-disk UNIT DISK SIZE\n\n"
-    "Enlarges a disk, such as vdb, to a total of SIZE, such as 200G. The VM may run or be off.\n"
-    "A smaller size than the disk has is refused. Afterwards enlarge the partition in the\n"
-    "guest.\n\n" DISKS_EXIT_CODES;
+    "Enlarges a disk, such as vdb, to a total of SIZE, such as 200G, or by a size such as +50G.\n"
+    "The VM may run or be off. A smaller size than the disk has is refused. Afterwards enlarge\n"
+    "the partition in the guest.\n\n" DISKS_EXIT_CODES;

@@ -113,6 +113,7 @@ static void read_disk(struct def_vm *def, xmlNode *n, struct def_disk *d)
 	    .policy = attr(def, vt_xml_child(n, "source"), "startupPolicy"),
 	    .servers = def_servers_of(def, vt_xml_child(n, "source")),
 	    .drive = vt_xml_has(n, "device", "cdrom") || vt_xml_has(n, "device", "floppy"),
+	    .cd = vt_xml_has(n, "device", "cdrom"),
 	    .lun = vt_xml_has(n, "device", "lun"),
 	    .readonly = vt_xml_child(n, "readonly"),
 	    .shareable = vt_xml_child(n, "shareable"),

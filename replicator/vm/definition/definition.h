@@ -45,7 +45,7 @@ struct def_disk {
 	const char *policy;		       /* startupPolicy */
 	const char *servers; /* of its top layer, as in a DEF_SERVER; "": it has none */
 	bool drive;	     /* for CDs or floppy disks */
-	bool lun, readonly, shareable, transient, discards;
+	bool cd, lun, readonly, shareable, transient, discards;
 	uint64_t metadata_kib; /* of QEMU's cache for a qcow2 image; 0: its default */
 	bool reports_full; /* on ENOSPC the guest gets an error, or nothing, instead of a pause */
 	bool written;	   /* the guest writes to it: it is neither a drive nor read-only */

@@ -98,6 +98,23 @@ void vm_disks_drop_overlays(xmlNode *disk, xmlNode *base)
 	xmlFreeNode(base);
 }
 
+static char target_letter(const char *bus)
+{
+	if (strcmp(bus, "virtio") == 0)
+		return 'v';
+	return strcmp(bus, "ide") == 0 ? 'h' : 's';
+}
+
+bool vm_disks_free_target(const struct def_vm *def, const struct def_vm *other, const char *bus,
+			  char target[VM_TARGET_TEXT])
+{
+	snprintf(target, VM_TARGET_TEXT, "%cda", target_letter(bus));
+	for (; target[2] <= 'z'; target[2]++)
+		if (!def_disk(def, target) && !def_disk(other, target))
+			return true;
+	return false;
+}
+
 char *vm_disks_format_xml(xmlDoc *doc)
 {
 	xmlChar *text = NULL;
@@ -108,6 +125,15 @@ char *vm_disks_format_xml(xmlDoc *doc)
 		copy = strdup((const char *)text);
 	xmlFree(text);
 	return copy;
+}
+
+char *vm_disks_format_device(xmlNode *device)
+{
+	xmlBuffer *buffer = xmlBufferCreate();
+	xmlNodeDump(buffer, device->doc, device, 0, 0);
+	char *text = g_strdup((const char *)xmlBufferContent(buffer));
+	xmlBufferFree(buffer);
+	return text;
 }
 
 bool vm_disks_same_images(const char *xml, const char *other_xml)

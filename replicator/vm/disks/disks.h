@@ -20,8 +20,14 @@ void vm_disks_add_overlay(xmlNode *disk, const char *overlay);
 void vm_disks_drop_overlays(xmlNode *disk, xmlNode *base);
 /* Sets cache='none' on a <disk>, unless it bypasses the cache already. */
 void vm_disks_bypass_cache(xmlNode *disk);
+#define VM_TARGET_TEXT 4
+/* Finds a name on the bus that neither definition has. Returns false if all 26 are taken. */
+bool vm_disks_free_target(const struct def_vm *def, const struct def_vm *other, const char *bus,
+			  char target[VM_TARGET_TEXT]);
 /* Returns the document as text, which the caller frees, or NULL if out of memory. */
 char *vm_disks_format_xml(xmlDoc *doc);
+/* Does the same for one element, such as a <disk>. The caller frees the text with g_free(). */
+char *vm_disks_format_device(xmlNode *device);
 
 /* Returns true if the disks of both texts have the same top images. It reads no file. */
 bool vm_disks_same_images(const char *xml, const char *other_xml);

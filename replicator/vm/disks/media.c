@@ -71,3 +71,29 @@ char *vm_without_media(const char *xml, struct vt_disks where, struct vm_media *
 		return NULL;
 	return vm_disks_format_xml(def.doc);
 }
+
+char *vm_media_drive_with(const struct def_disk *drive, const char *path)
+{
+	xmlNode *copy = xmlDocCopyNode(drive->image.node, drive->image.node->doc, 1);
+	empty(copy);
+	if (path[0])
+		vm_disks_set_image(copy, path, "raw");
+	char *xml = vm_disks_format_device(copy);
+	xmlFreeNode(copy);
+	return xml;
+}
+
+char *vm_media_new_drive(const struct def_vm *def, const char *path)
+{
+	const char *bus = "scsi";
+	if (strstr(def->machine, "q35"))
+		bus = "sata";
+	else if (g_str_has_prefix(def->machine, "pc"))
+		bus = "ide";
+	char target[VM_TARGET_TEXT];
+	vm_disks_free_target(def, def, bus, target);
+	return g_markup_printf_escaped("<disk type='file' device='cdrom'><driver name='qemu' "
+				       "type='raw'/><source file='%s'/><target dev='%s' "
+				       "bus='%s'/><readonly/></disk>",
+				       path, target, bus);
+}

@@ -136,6 +136,12 @@ const char *records_truth(const struct records *r, const char *libvirts)
 	return records_edit_of(r, libvirts) == RECORDS_EDITED ? libvirts : r->xml;
 }
 
+int records_keep_aside(const struct records *r, const char *libvirts)
+{
+	return vt_write_file(VT_WORD("%s" RECORDS_ASIDE, r->definition),
+			     (struct vt_new_file){libvirts, strlen(libvirts), .mode = 0600});
+}
+
 /* ---- a VM that is off ------------------------------------------------------------------------ */
 
 /* Only the host that has a disk's newest data can say what the VM has. */

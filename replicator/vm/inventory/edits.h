@@ -22,6 +22,10 @@ enum records_edit records_edit_of(const struct records *r, const char *libvirts)
 /* Returns libvirts if it is RECORDS_EDITED, and else the unit's definition, which may be NULL. */
 const char *records_truth(const struct records *r, const char *libvirts);
 
+/* Keeps an edit that is not used beside the definition. Returns 0, or a negative errno. */
+int records_keep_aside(const struct records *r, const char *libvirts);
+#define RECORDS_ASIDE ".libvirt" /* the suffix of that file */
+
 /* Returns the checksum of libvirt's file for the domain. Ask for it before the definition. */
 uint64_t records_libvirt_sum(const char *domain);
 /* Notes that the file with this checksum has no edit that the unit lacks. */

@@ -71,6 +71,7 @@ char *job_record_encode(const struct job_record *record)
 	put_text(json, "tied_to", record->tie.host);
 	put_text(json, "resource", record->tie.resource);
 	put_text(json, "keeper", record->keeper);
+	put_text(json, "new_unit", record->new_unit);
 	if (record->backup.source[0]) {
 		struct json_object *backup = vt_json_object(json, "backup");
 		put_text(backup, "source", record->backup.source);
@@ -105,6 +106,7 @@ static void take_members(struct job_record *record, const struct json_object *js
 	GET_TEXT(record->tie.host, json, "tied_to");
 	GET_TEXT(record->tie.resource, json, "resource");
 	GET_TEXT(record->keeper, json, "keeper");
+	GET_TEXT(record->new_unit, json, "new_unit");
 	GET_TEXT(record->backup.source, backup, "source");
 	GET_TEXT(record->backup.unit, backup, "unit");
 	GET_TEXT(record->backup.domain, backup, "domain");

@@ -30,7 +30,8 @@ struct job_record {
 		char host[VT_HOST_NAME_MAX + 1];
 		char resource[256]; /* of the VM, if not only its mirror is tied */
 	} tie;
-	char keeper[VT_HOST_NAME_MAX + 1]; /* unprotect has found the newest copy there */
+	char keeper[VT_HOST_NAME_MAX + 1];   /* unprotect has found the newest copy there */
+	char new_unit[VT_UNIT_NAME_MAX + 1]; /* the name that rename gives it */
 	struct job_backup {
 		char source[VT_PATH_MAX];	 /* a point's name, or a directory */
 		char unit[VT_UNIT_NAME_MAX + 1]; /* whose backup it is */

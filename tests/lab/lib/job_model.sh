@@ -37,6 +37,10 @@ words_of() { # JOB
 	start | stop | restart | move | tune-disks | repair-disks | snapshot | protect | unprotect) words=("$1" vm1) ;;
 	move-by-restart) words=(move vm1 --restart) ;;
 	set) words=(set vm1 "restarts=$((writes % 7 + 2))") ;;
+	set-machine) words=(set vm1 "memory=$((writes % 9 + 24))M") ;;
+	edit) words=(edit vm1 -- --edit --metadata "description=written $writes") ;;
+	rename) words=(rename vm1 renamed) ;;
+	remove-disk) words=(remove-disk vm1 "${outside:-vdz}" --yes) ;;
 	add-disk) words=(add-disk vm1 "$((writes + 8))M") ;;
 	grow-disk) words=(grow-disk vm1 vdb "$((writes + 64))M") ;;
 	import-disk) words=(import-disk vm1 "${outside:-vdb}") ;;
@@ -94,6 +98,7 @@ prepare() { # JOB [DETAIL]
 	snapshot | unprotect) ! has_snapshot || job "$(vm_host)" snapshot vm1 --delete ;;
 	repair-disks) [ "${2:-}" != repairing ] || runs_on_dirty_base ;;
 	import-disk) gets_disk_in /var/lib/libvirt/images && job "$(vm_host)" restart vm1 --force ;;
+	remove-disk) gets_disk_in "$vm_dir" ;; # only in the definition, because this guest lets no disk go
 	delete) has_unit vm2 || job "$(vm_host)" restore vm1 --as vm2 ;;
 	restore-new) ! has_unit vm2 || job "$(vm_host)" delete vm2 --yes ;;
 	protect) prepare unprotect && typed "$(vm_host)" unprotect vm1 && runs_as_ordinary_vm && gets_disk_for "${2:-}" ;;
@@ -193,6 +198,16 @@ keeps_original() {
 	[ -n "$copy" ] && on "$(vm_host)" rm "$copy"
 }
 
+# The rest of the model knows the VM only by its first name.
+finishes_renaming() {
+	local host command
+	for host in host1 host2; do
+		command=$(job $host status --json | jq -r '[.units[].job, .jobs[]?.job | select(.kind == "rename").command][0] // empty')
+		[ -z "$command" ] || on $host timeout 400 bash -c "$command" </dev/null || return
+	done
+	! has_unit renamed || typed host1 rename renamed vm1
+}
+
 # Prints what status advises now, as HOST and COMMAND. A half-done job goes first, unless vmtwin gives it up at once.
 advice() {
 	local host
@@ -213,6 +228,7 @@ has_lasting_advice() {
 settle() {
 	local advised host command
 	wait_for 240 both_are_back >/dev/null && wait_for 300 no_job_runs || tell_state || return
+	wait_for 120 finishes_renaming || finishes_renaming || return
 	for _ in 1 2 3 4 5 6; do
 		if ! has_unit vm1; then
 			vm_host >/dev/null 2>&1 || runs_as_ordinary_vm || return

@@ -704,6 +704,31 @@ static void test_taken_out(void **)
 	assert_false(config_remove_resources(current, unit_ids));
 }
 
+static const char *foreign_in(const char *sections)
+{
+	end(NULL);
+	current = parse(sections);
+	const char *id = config_foreign_reference(current, unit_ids);
+	return id ? id : "";
+}
+
+static void test_what_a_removal_would_lose(void **)
+{
+#define WITH(constraint) RESOURCES(VM(UNIT) MIRROR("")) CONSTRAINTS(constraint)
+	assert_string_equal(foreign_in(WITH("<rsc_location id='location-vm1-prefer' rsc='vm1'/>")),
+			    "");
+	assert_string_equal(foreign_in(WITH("<rsc_order id='order-vm1-app-start_after' first='vm1' "
+					    "then='app'/>")),
+			    "");
+	assert_string_equal(foreign_in(WITH("<rsc_location id='a' rsc='web'/>")), "");
+	assert_string_equal(foreign_in(WITH("<rsc_order id='a' first='vm1' then='app'/>")), "a");
+	assert_string_equal(foreign_in(WITH("<rsc_order id='b'><resource_set id='s'><resource_ref "
+					    "id='vm1'/></resource_set></rsc_order>")),
+			    "b");
+	assert_string_equal(foreign_in(RESOURCES("<group id='g'>" VM(UNIT) "</group>")), "g");
+#undef WITH
+}
+
 /* ---- sets ------------------------------------------------------------------------------------ */
 
 static void test_value_that_counts(void **)
@@ -761,6 +786,7 @@ int main(void)
 	    cmocka_unit_test_teardown(test_owned, end),
 	    cmocka_unit_test_teardown(test_not_owned, end),
 	    cmocka_unit_test_teardown(test_taken_out, end),
+	    cmocka_unit_test_teardown(test_what_a_removal_would_lose, end),
 	    cmocka_unit_test_teardown(test_value_that_counts, end),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -13,6 +13,7 @@
 #include "base/conf/unitfile.h"
 #include "base/os/read_file.h"
 #include "base/version.h"
+#include "commands/change/machine.h"
 #include "commands/job/configure.h"
 #include "commands/job/may_stop.h"
 #include "commands/job/rules.h"
@@ -202,7 +203,6 @@ static int join_setting(char *out, size_t cap, int count, const char *const *wor
 
 static enum exit_code read_changes(struct set *s, int count, const char *const *words)
 {
-	struct vt_fail fail = {};
 	size_t len = 0;
 	char setting[VT_CONF_FILE_MAX];
 	for (int i = 0; i < count && len < sizeof s->changes;) {
@@ -213,6 +213,12 @@ static enum exit_code read_changes(struct set *s, int count, const char *const *
 	}
 	if (len >= sizeof s->changes || count > SETTINGS_MAX)
 		return vt_error(EX_BAD_USAGE, "the settings are too long");
+	return EX_DONE;
+}
+
+static enum exit_code check_changes(struct set *s)
+{
+	struct vt_fail fail = {};
 	/* A missing file is reported later. */
 	bool has_file = vt_read_file(VT_UNIT_FILE(VT_UNIT_DIR, s->job.subject), s->file[1],
 				     sizeof s->file[1], NULL) == 0;
@@ -253,11 +259,13 @@ enum exit_code set_command(const struct vt_call *call)
 	s.restart = vt_given(call, "restart");
 	if (call->arguments == 1)
 		return show(call->unit);
-	if (gate_open(&s.job, call, VT_JOB_SET) != EX_DONE)
-		return EX_BAD_USAGE;
-	s.job.dry_run = s.dry_run;
 	if (read_changes(&s, call->arguments - 1, call->argument + 1) != EX_DONE)
 		return EX_BAD_USAGE;
+	if (machine_is_meant(s.changes))
+		return machine_set(call, s.changes);
+	if (gate_open(&s.job, call, VT_JOB_SET) != EX_DONE || check_changes(&s) != EX_DONE)
+		return EX_BAD_USAGE;
+	s.job.dry_run = s.dry_run;
 	enum exit_code code = job_begin(&s.job);
 	if (code == EX_DONE)
 		code = set(&s);
@@ -266,9 +274,13 @@ enum exit_code set_command(const struct vt_call *call)
 
 const char set_help[] =
     "Usage: vmtwin set UNIT [KEY=VALUE...] [--dry-run] [--restart]\n\n"
-    "Changes keys of vmtwin-unit(5) in the unit's file on both hosts, and in the cluster.\n"
-    "KEY= returns to the default. If a key takes effect later, the command says so.\n"
-    "Without KEY=VALUE, it shows the unit's settings on this host.\n\n"
+    "These keys change the VM, at once where its guest allows that:\n\n"
+    "  memory=SIZE      such as 4G\n"
+    "  processors=N\n"
+    "  cd=FILE          an image on the VM's host, which is copied into the unit; cd= ejects it\n\n"
+    "All others are keys of vmtwin-unit(5), for a command of their own. They are changed in the\n"
+    "unit's file on both hosts, and in the cluster. KEY= returns to the default. If a key takes\n"
+    "effect later, the command says so. Without KEY=VALUE, it shows the unit's file.\n\n"
     "  --dry-run   show what would change in the cluster, change nothing\n"
     "  --restart   also if Pacemaker restarts or moves the VM for it\n\n"
     "Exit codes: 0 done, 1 refused or failed, 3 vmtwind does not run, 4 no such unit, 64\n"

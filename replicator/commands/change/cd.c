@@ -1,0 +1,157 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "commands/change/cd.h"
+
+#include <errno.h>
+#include <libvirt/virterror.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "commands/job/room.h"
+#include "commands/run/definition.h"
+#include "vm/disks/disks.h"
+#include "vm/disks/media.h"
+#include "vm/disks/restoring.h"
+#include "vm/files/file.h"
+#include "vm/unit/dirs.h"
+
+#define COPY_MS (4 * 3600 * 1000)
+#define UNFINISHED VM_UNUSED_DIR "/unfinished-cd" /* the next copy writes over it */
+
+static const struct def_disk *first_drive(const struct def_vm *def)
+{
+	const struct def_disk *disk = def->disks;
+	while (disk && !disk->cd)
+		disk = disk->next;
+	return disk;
+}
+
+static struct vt_layer locate(const struct disks *d, const char *file)
+{
+	return vt_layers_locate(disks_walk(d, &d->defined).where, file);
+}
+
+enum exit_code cd_check(struct disks *d, const char *file)
+{
+	struct job *job = &d->job;
+	struct stat st;
+	if (!file[0])
+		return EX_DONE;
+	const struct vt_layer image = locate(d, file);
+	if (image.error == ENOENT)
+		return job_fail(job, "%s, which has the VM, has no file %s; copy it there first",
+				job->self, file);
+	if (image.error != 0 || stat(image.path, &st) < 0)
+		return job_fail(job, "on %s: %s: %s", job->self, file,
+				strerror(image.error ? image.error : errno));
+	if (!S_ISREG(st.st_mode) || st.st_size == 0)
+		return job_fail(job, "on %s, %s is no image of a CD", job->self, file);
+	const struct def_disk *drive = first_drive(&d->defined);
+	if (disks_uses(d, image.path) && !(drive && strcmp(drive->image.file, image.path) == 0))
+		return job_fail(job, "the VM uses %s already", file);
+	if (image.place != VT_LOCAL)
+		return EX_DONE;
+	uint64_t bytes = (uint64_t)st.st_size;
+	return room_check(job, &(struct room_need){&job->conf, "the CD", bytes, bytes});
+}
+
+/* Stores the path from which both hosts can read the image. */
+static enum exit_code bring(struct disks *d, const char *file, char path[VT_PATH_MAX])
+{
+	struct job *job = &d->job;
+	const struct vt_layer image = locate(d, file);
+	const char *directory = job->conf.directory;
+	const char *unfinished = VT_WORD("%s/" UNFINISHED, directory);
+	g_strlcpy(path, image.path, VT_PATH_MAX);
+	if (image.place != VT_LOCAL)
+		return EX_DONE;
+	int rc = dir_make(VT_WORD("%s/" VM_UNUSED_DIR, directory), 0755);
+	if (rc == 0)
+		rc = dir_make(VT_WORD("%s/" VM_MEDIA_DIR, directory), 0755);
+	if (rc < 0)
+		return job_fail(job, "cannot write to %s: %s", directory, strerror(-rc));
+	if (disks_new_path(d, VT_WORD(VM_MEDIA_DIR "/%s", vm_file_name(file)), path) != EX_DONE)
+		return EX_FAILED;
+	job_print(job, "copying %s into the unit, so that both hosts have it", file);
+	umask(0077);
+	enum exit_code code = job_run(job, COPY_MS,
+				      ARGV("/bin/dd", VT_WORD("if=%s", image.path),
+					   VT_WORD("of=%s", unfinished), "bs=4M", "conv=fsync"));
+	if (code == EX_DONE)
+		rc = dir_move(unfinished, path, false);
+	unlink(unfinished);
+	if (rc < 0)
+		return job_fail(job, "cannot make %s: %s", path, strerror(-rc));
+	return code;
+}
+
+/* A guest that has locked the tray loses the medium all the same. */
+static int put_into(const struct disks *d, const struct def_disk *drive, const char *path,
+		    unsigned flags)
+{
+	g_autofree char *xml = vm_media_drive_with(drive, path);
+	return virDomainUpdateDeviceFlags(d->dom, xml, flags | VIR_DOMAIN_DEVICE_MODIFY_FORCE);
+}
+
+static enum exit_code change_medium(struct disks *d, const char *path)
+{
+	const struct def_disk *drive = first_drive(&d->defined);
+	if (!drive) {
+		g_autofree char *xml = vm_media_new_drive(&d->defined, path);
+		if (virDomainAttachDeviceFlags(d->dom, xml, VIR_DOMAIN_AFFECT_CONFIG) < 0)
+			return disks_fail(d, "add a CD drive");
+		return EX_DONE;
+	}
+	const struct def_disk *live = def_disk(&d->live, drive->target);
+	if (live && put_into(d, live, path, VIR_DOMAIN_AFFECT_LIVE) < 0)
+		return disks_fail(d, "change the CD");
+	if (put_into(d, drive, path, VIR_DOMAIN_AFFECT_CONFIG) < 0)
+		return disks_fail(d, "change the CD in the definition");
+	return EX_DONE;
+}
+
+static void report(const struct disks *d, const char *path)
+{
+	const struct job *job = &d->job;
+	if (!path[0])
+		job_print(job, "its CD drive is empty");
+	else if (d->live.valid && !first_drive(&d->live))
+		job_print(job, "gets a drive with %s after `%s`", path,
+			  VT_SHELL("vmtwin", "restart", job->unit));
+	else
+		job_print(job, "its CD drive has %s", path);
+}
+
+/* The original may have been deleted since, so a copy is not. */
+static void set_copies_aside(struct disks *d)
+{
+	const char *folder = VT_WORD("%s/" VM_MEDIA_DIR, d->job.conf.directory);
+	VT_DIR_EACH (entry, folder) {
+		const char *path = VT_WORD("%s/%s", folder, entry.name);
+		if (!disks_uses(d, path))
+			disks_set_aside(d, path);
+	}
+	rmdir(folder);
+}
+
+static enum exit_code change(struct disks *d, const char *file)
+{
+	char path[VT_PATH_MAX] = "";
+	if (!file[0] && !first_drive(&d->defined)) {
+		job_print(&d->job, "has no CD drive");
+		return EX_DONE;
+	}
+	if (file[0] && (bring(d, file, path) != EX_DONE || disks_refresh(d) != EX_DONE))
+		return EX_FAILED;
+	if (change_medium(d, path) != EX_DONE || definition_save(d) != EX_DONE)
+		return EX_FAILED;
+	report(d, path);
+	return EX_DONE;
+}
+
+enum exit_code cd_change(struct disks *d, const char *file)
+{
+	enum exit_code code = change(d, file);
+	if (disks_refresh(d) == EX_DONE)
+		set_copies_aside(d);
+	return code;
+}
