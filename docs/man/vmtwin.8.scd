@@ -36,7 +36,7 @@ vmtwin - create and manage virtual machines that are mirrored between two hosts
 *vmtwin backup* --repair [--shared] [--yes]++
 *vmtwin backup* --list [_UNIT_] [--json]++
 *vmtwin check* [options] [_UNIT_...]++
-*vmtwin help* [_COMMAND_]++
+*vmtwin help* [_COMMAND_ | --all]++
 *vmtwin create* _UNIT_ --directory _DIR_ --hosts _A_,_B_ --good-host _A_ [options]++
 *vmtwin adopt* _VM_ [--dry-run] [options]++
 *vmtwin status* [_UNIT_] [--json] [--watch]++
@@ -56,7 +56,7 @@ vmtwin - create and manage virtual machines that are mirrored between two hosts
 *vmtwin seed* _UNIT_ _DIRECTORY_ [--move]++
 *vmtwin lost* _HOST_ [--yes] [--dry-run]++
 *vmtwin force-primary* _UNIT_ [--yes]++
-*vmtwin force-start* _UNIT_ [--image _FILE_]... [--yes]++
+*vmtwin force-start* _UNIT_ [--image _FILE_]... [--dry-run] [--yes]++
 *vmtwin discard-fork* _UNIT_ [--yes] [--even-so]++
 *vmtwin discard-fork* _UNIT_ --list [--brief | --ranges]++
 *vmtwin discard-fork* _UNIT_ --export _BRANCH_/_PATH_ --output _FILE_++
@@ -71,6 +71,8 @@ A unit is one virtual machine whose directory is mirrored to a second host, writ
 and turns them back into ordinary VMs. Pacemaker starts and stops the VM, and decides where it runs.
 
 Where a command takes an existing _UNIT_, the name of its VM is accepted too. If a word is both, it means the unit.
+
+*vmtwin help* lists the everyday commands. With *--all* it also lists the rarer ones, and the single steps.
 
 # CLUSTER AND FENCING
 
@@ -646,7 +648,7 @@ revert or restore that has begun to replace files.
 	other host is behind, if that is a second or more, and after a failover how much may be missing.
 
 *verify* _UNIT_
-	Compares the names, attributes and content of both copies while the VM runs. Run it on the host that has the VM. It names each
+	Compares the names, attributes and content of both copies while the VM runs. It goes to the VM's host by itself, and names each
 	file and range that differs. Writes in flight cause no false alarm: a range that differs is compared again when both hosts have
 	applied exactly the same writes, and is reported only if it still differs. Times of files are not compared. A resynchronisation
 	looks only at what was written, so it does not find what a failing disk has changed.
@@ -690,7 +692,7 @@ revert or restore that has begun to replace files.
 
 	*--undo* _NAME_
 		Writes the replaced bytes of one repair back into both copies. Ranges that were written since, and files that were set aside,
-		stay as they are. Stop the VM first, and run this on its host. It asks as *--delete* does, and can be repeated.
+		stay as they are. Stop the VM first. It asks as *--delete* does, and can be repeated.
 
 	*--delete* _NAME_
 		Permanently deletes the replaced bytes of one repair. *--list* shows the names. The command asks for the unit's name,
@@ -756,7 +758,7 @@ revert or restore that has begun to replace files.
 
 *force-start* _UNIT_
 	Lets the VM start although only the other host has the newest data of a disk, or although the state of its TPM or its NVRAM is
-	lost. Run it on the host that is PRIM or ALONE. It lists what is missing, and asks you to type the unit's name. Without a terminal
+	lost. Type it on either host. It lists what is missing and, without *--dry-run*, asks you to type the unit's name. Without a terminal
 	it is refused unless *--yes* is given. It is also refused if nothing is missing, or if the unit has no image of any disk.
 
 	Each such disk gets the newest image that the unit has of it. A disk of which the unit has no image is taken out of the definition.
@@ -883,7 +885,7 @@ revert or restore that has begun to replace files.
 |  4
 :  the unit does not exist, or vmtwind did not answer
 |  5
-:  *verify*: this host does not have the VM; *drill*: unproven
+:  *verify*: no host that can be asked has the VM; *drill*: unproven
 |  6
 :  *drill*: it was interrupted, or ended for a VM
 |  64

@@ -19,7 +19,7 @@
 #include "base/version.h"
 
 #define OPTIONS_MAX 24 /* of one command */
-#define COMMANDS_MAX 64
+#define COMMANDS_MAX 128
 #define FIRST_LONG 256 /* beyond all letters */
 
 static const struct vt_program *running; /* the program that this process runs */
@@ -36,8 +36,10 @@ enum exit_code vt_command_error(const struct vt_command *cmd, enum exit_code cod
 	va_end(ap);
 	if (text)
 		vt_replace_control_chars(text);
-	fprintf(stderr, "%s %s: %s\n", running->name, (cmd ? cmd : current)->name,
-		text ? text : "out of memory");
+	if (!cmd)
+		cmd = current;
+	fprintf(stderr, "%s%s%s: %s\n", running->name, cmd->summary ? " " : "",
+		cmd->summary ? cmd->name : "", text ? text : "out of memory");
 	free(text);
 	return code;
 }
@@ -222,14 +224,37 @@ static int read_arguments(struct vt_call *call, const char *see, struct vt_fail 
 	return 0;
 }
 
-static int unknown_command(const struct vt_program *program, const char *word, struct vt_fail *fail)
+static bool is_among(const char *word, const char *words)
+{
+	while (*words) {
+		size_t length = strcspn(words, " ");
+		if (length == strlen(word) && strncasecmp(word, words, length) == 0)
+			return true;
+		words += length + (words[length] == ' ');
+	}
+	return false;
+}
+
+/* The second nearest command is not offered for a dangerous one, because it was not meant. */
+static const char *suggestion_for(const struct vt_program *program, const char *word)
 {
 	const char *names[COMMANDS_MAX] = {};
 	size_t count = 0;
-	for (size_t i = 0; i < program->count && count < COMMANDS_MAX; i++)
+	for (const struct vt_synonym *s = program->synonyms; s && s->words; s++)
+		if (is_among(word, s->words))
+			return s->meant;
+	assert(program->count <= COMMANDS_MAX);
+	for (size_t i = 0; i < program->count; i++)
 		if (program->commands[i]->summary)
 			names[count++] = program->commands[i]->name;
 	const char *near = vt_nearest(word, names, count);
+	const struct vt_command *cmd = near ? find_command(program, near) : NULL;
+	return cmd && !cmd->dangerous ? near : NULL;
+}
+
+static int unknown_command(const struct vt_program *program, const char *word, struct vt_fail *fail)
+{
+	const char *near = suggestion_for(program, word);
 	if (near)
 		return vt_fail(fail, -EINVAL, "unknown command '%s': did you mean '%s'?", word,
 			       near);
@@ -277,21 +302,27 @@ bool vt_given(const struct vt_call *call, const char *option)
 
 /* ---- running it ------------------------------------------------------------------------------ */
 
-static enum exit_code print_help(void)
+static enum exit_code print_help(bool all)
 {
 	printf("Usage: %s COMMAND ...\n\n%s", running->name, running->purpose);
 	const char *group = "";
+	bool has_more = false;
 	for (size_t i = 0; i < running->count; i++) {
 		const struct vt_command *cmd = running->commands[i];
 		const char *heading = cmd->group ? cmd->group : "Commands";
-		if (!cmd->summary)
+		has_more |= cmd->rare && !all;
+		if (!cmd->summary || (cmd->rare && !all))
 			continue;
 		if (strcmp(group, heading) != 0)
 			printf("\n%s:\n", heading);
 		group = heading;
 		printf("  %-13s %s\n", cmd->name, cmd->summary);
 	}
-	printf("\n  %s COMMAND --help   options and exit codes of a command\n"
+	putchar('\n');
+	if (has_more)
+		printf("  %s help --all       also the rarer commands, and the single steps\n",
+		       running->name);
+	printf("  %s COMMAND --help   options and exit codes of a command\n"
 	       "  %s --version        version of this program\n",
 	       running->name, running->name);
 	return EX_DONE;
@@ -406,7 +437,7 @@ enum exit_code vt_program_run(const struct vt_program *program, int argc, char *
 	}
 	const char *word = argc > 1 ? argv[1] : "";
 	if (strcmp(word, "--help") == 0 || strcmp(word, "-h") == 0 || strcmp(word, "help") == 0)
-		return print_help();
+		return print_help(argc > 2 && strcmp(argv[2], "--all") == 0);
 	if (strcmp(word, "--version") == 0) {
 		printf("%s %s\n", program->name, VT_VERSION);
 		return EX_DONE;

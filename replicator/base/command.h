@@ -29,7 +29,7 @@ enum exit_code {
 	EX_BAD_INPUT = 2,  /* vmtwin-config: wrong usage, or input missing or not understood */
 	EX_NO_DAEMON = 3,  /* vmtwind does not run on this host */
 	EX_NO_ANSWER = 4,  /* vmtwind refused, did not answer, or knows no such unit */
-	EX_ELSEWHERE = 5,  /* verify: this host does not have the VM */
+	EX_ELSEWHERE = 5,  /* verify: no host that can be asked has the VM */
 	EX_UNPROVEN = 5,   /* drill: nothing shows whether the guest has booted */
 	EX_CUT_SHORT = 6,  /* drill: it was interrupted, or ended for a VM */
 	EX_BAD_USAGE = 64, /* unknown option or subcommand, argument missing */
@@ -56,6 +56,9 @@ struct vt_command {
 	const char *miscount;
 	/* Only root may run the command. */
 	bool root;
+	bool rare; /* only `PROGRAM help --all` lists it */
+	/* It can give up data or a host, or end a VM's protection, so no typo leads to it. */
+	bool dangerous;
 	bool relayed; /* the other host may ask for it: commands/errands/relay.h */
 	/* Call the function even after a usage error, so that it can choose the exit code. */
 	bool runs_if_wrong;
@@ -80,12 +83,19 @@ struct vt_call {
 	} option[VT_GIVEN_MAX];
 };
 
+/* A word that is no command here, but that people know from other programs. */
+struct vt_synonym {
+	const char *words; /* separated by blanks */
+	const char *meant; /* a command, perhaps with options; NULL if nothing is suggested */
+};
+
 struct vt_program {
 	const char *name;
 	const char *purpose;	  /* the lines of its help before the table of commands */
 	enum exit_code bad_usage; /* the exit code of wrong usage */
 	const struct vt_command *const *commands;
 	size_t count;
+	const struct vt_synonym *synonyms; /* the last has no words; may be NULL */
 };
 
 /* Runs the command that argv[1] names, or prints help or version. Returns the exit code. */
@@ -108,7 +118,7 @@ bool vt_given(const struct vt_call *call, const char *option);
 
 /*
  * Prints "PROGRAM NAME: text" to standard error and returns code. If cmd is NULL, NAME is that of
- * the running command.
+ * the running command. It is left out for a hidden command, which nobody has typed.
  */
 enum exit_code vt_command_error(const struct vt_command *cmd, enum exit_code code, const char *fmt,
 				...) __attribute__((format(printf, 3, 4)));

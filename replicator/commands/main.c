@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* The main function of vmtwin, the operator's command. It dispatches by commands/table.h. */
 #include "commands/command.h"
+#include "commands/synonyms.h"
 
 #define COMMAND(id, ...)                                     \
 	&(const struct vt_command){.function = id##_command, \
@@ -21,6 +22,7 @@ int main(int argc, char **argv)
 	    .bad_usage = EX_BAD_USAGE,
 	    .commands = commands,
 	    .count = sizeof commands / sizeof commands[0],
+	    .synonyms = command_synonyms,
 	};
 	return vt_program_run(&vmtwin, argc, argv);
 }

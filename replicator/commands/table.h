@@ -27,9 +27,10 @@ ELSEWHERE("alert", GROUP_SET_UP, "vmtwin-alert",
 COMMAND(settings, "settings", GROUP_SET_UP, "", "keep=HOST",
 	"list all settings of the site", .root = true, .relayed = true)
 COMMAND(unprotect, "unprotect", GROUP_SET_UP, "UNIT", "dry-run",
-	"make it an ordinary VM on one host again", .root = true)
+	"make it an ordinary VM on one host again", .root = true, .dangerous = true)
 COMMAND(delete, "delete", GROUP_SET_UP, "UNIT", "dry-run yes",
-	"delete a VM and its files on both hosts; backups are kept", .root = true)
+	"delete a VM and its files on both hosts; backups are kept", .root = true,
+	.dangerous = true)
 
 #define GROUP_INSPECT "Looking"
 COMMAND(status, "status", GROUP_INSPECT, "[UNIT]", "json|j watch|w nagios",
@@ -41,12 +42,12 @@ COMMAND(follow, "follow", GROUP_INSPECT, "[UNIT]", "",
 COMMAND(log, "log", GROUP_INSPECT, "[UNIT]", "lines|n=NUMBER follow|f json local",
 	"what happened to the unit on both hosts, when and why")
 COMMAND(metrics, "metrics", GROUP_INSPECT, "", "output=FILE",
-	"print this host's metrics for Prometheus")
+	"print this host's metrics for Prometheus", .rare = true)
 COMMAND(leftovers, "leftovers", GROUP_INSPECT, "[UNIT]", "delete=TEXT yes",
 	"list what was set aside, or delete one such thing", .root = true)
 COMMAND(verify, "verify", GROUP_INSPECT, "[UNIT]",
 	"repair json due list delete=REPAIR undo=REPAIR yes unit-dir=DIR",
-	"compare both copies while the VM runs", .root = true)
+	"compare both copies while the VM runs", .root = true, .relayed = true)
 
 #define GROUP_VMS "Running VMs"
 COMMAND(start, "start", GROUP_VMS, "UNIT", "",
@@ -73,11 +74,13 @@ COMMAND(grow_disk, "grow-disk", GROUP_VMS, "UNIT DISK SIZE", "",
 	"make a disk larger", .root = true, .relayed = true,
 	.miscount = "name a unit, a disk and its new size, as in `vmtwin grow-disk vm1 vda 200G`")
 COMMAND(import_disk, "import-disk", GROUP_VMS, "UNIT DISK", "",
-	"bring a disk that is not mirrored into the unit", .root = true, .relayed = true)
+	"bring a disk that is not mirrored into the unit", .root = true, .relayed = true,
+	.rare = true)
 COMMAND(tune_disks, "tune-disks", GROUP_VMS, "UNIT", "",
-	"give a VM's disks the settings for parallel writes", .root = true, .relayed = true)
+	"give a VM's disks the settings for parallel writes", .root = true, .relayed = true,
+	.rare = true)
 COMMAND(repair_disks, "repair-disks", GROUP_VMS, "UNIT", "",
-	"repair images that a crash has left dirty", .root = true, .relayed = true)
+	"repair images that a crash has left dirty", .root = true, .relayed = true, .rare = true)
 
 #define GROUP_SNAPSHOT "Snapshots"
 COMMAND(snapshot, "snapshot", GROUP_SNAPSHOT, "[UNIT]", "list delete no-freeze",
@@ -86,7 +89,7 @@ COMMAND(snapshot, "snapshot", GROUP_SNAPSHOT, "[UNIT]", "list delete no-freeze",
 	.miscount = "name only the unit: a VM has one snapshot, and that has no name. To delete "
 		    "it, add --delete")
 COMMAND(revert, "revert", GROUP_SNAPSHOT, "UNIT", "yes",
-	"take a VM back to its snapshot", .root = true, .relayed = true)
+	"take a VM back to its snapshot", .root = true, .relayed = true, .dangerous = true)
 
 #define GROUP_BACKUP "Backups"
 COMMAND(backup, "backup", GROUP_BACKUP, "[UNIT]",
@@ -95,11 +98,12 @@ COMMAND(backup, "backup", GROUP_BACKUP, "[UNIT]",
 	"save VMs with borg or restic, or list the backups", .root = true, .relayed = true)
 COMMAND(view, "view", GROUP_BACKUP, "UNIT COMMAND...", "freeze rate=SIZE backup",
 	"run a command in a folder that shows the unit at one moment", .root = true,
-	.miscount = "name a unit and a command, as in `vmtwin view vm1 -- ls -l`")
+	.miscount = "name a unit and a command, as in `vmtwin view vm1 -- ls -l`", .rare = true)
 COMMAND(restore, "restore", GROUP_BACKUP, "UNIT [POINT]", "from=DIR as=NEW_UNIT directory=DIR yes",
-	"bring a backup back, in place or as a new VM", .root = true, .relayed = true)
+	"bring a backup back, in place or as a new VM", .root = true, .relayed = true,
+	.dangerous = true)
 COMMAND(drill_picture, "drill-picture", GROUP_BACKUP, "UNIT", "",
-	"print the screenshot of the last drill, as PNG", .root = true)
+	"print the screenshot of the last drill, as PNG", .root = true, .rare = true)
 COMMAND(drill, "drill", GROUP_BACKUP, "[UNIT]",
 	"all backup point=POINT from=DIR branch=BRANCH side=HOST "
 	"keep end timeout=TIME space=SIZE here",
@@ -116,22 +120,26 @@ COMMAND(unstandby, "unstandby", GROUP_HOSTS, "[HOST...]", "",
 COMMAND(shutdown, "shutdown", GROUP_HOSTS, "", "site within=TIME stay-off dry-run force yes",
 	"shut all guests down, and power both hosts off", .root = true, .relayed = true,
 	.miscount = "this powers both hosts off, and needs --site and no other argument. "
-		    "To shut one VM down, run `vmtwin stop UNIT`")
+		    "To shut one VM down, run `vmtwin stop UNIT`", .dangerous = true)
 COMMAND(on, "on", GROUP_HOSTS, "HOST explain,verify,force-primary,discard-fork UNIT", "yes verbose",
-	"run explain, verify or a decision on the other host", .root = true, .relayed = true,
-	.miscount = "name a host, a command and a unit; see `vmtwin on --help`")
+	"run explain or a decision on the other host", .root = true, .relayed = true,
+	.miscount = "name a host, a command and a unit; see `vmtwin on --help`", .rare = true)
 
 #define GROUP_FAILURE "After a failure"
 COMMAND(lost, "lost", GROUP_FAILURE, "HOST", "yes dry-run",
 	"the other host is off: go on without it", .root = true,
-	.miscount = "name the one host that is lost; `crm_node -l` lists the hosts")
+	.miscount = "name the one host that is lost; `crm_node -l` lists the hosts",
+	.dangerous = true)
 COMMAND(force_primary, "force-primary", GROUP_FAILURE, "UNIT", "yes",
-	"use this host's data although it may not be the newest", .root = true)
-COMMAND(force_start, "force-start", GROUP_FAILURE, "UNIT", "yes image=FILE",
-	"start the VM although some of its data is not in the unit", .root = true)
+	"use this host's data although it may not be the newest", .root = true,
+	.rare = true, .dangerous = true)
+COMMAND(force_start, "force-start", GROUP_FAILURE, "UNIT", "yes image=FILE dry-run",
+	"start the VM although some of its data is not in the unit", .root = true,
+	.rare = true, .dangerous = true, .relayed = true)
 COMMAND(discard_fork, "discard-fork", GROUP_FAILURE, "UNIT",
 	"even-so yes list brief ranges delete=BRANCH export=BRANCH output=FILE unit-dir=DIR",
-	"discard this host's branch of a fork; it is kept until you delete it", .root = true)
+	"discard this host's branch of a fork; it is kept until you delete it", .root = true,
+	.rare = true, .dangerous = true)
 COMMAND(support, "support", GROUP_FAILURE, "UNIT",
 	"output=FILE peer-archive=FILE local unit-dir=DIR",
 	"collect information from both hosts for a support ticket, without secrets", .root = true)
@@ -140,21 +148,25 @@ COMMAND(support, "support", GROUP_FAILURE, "UNIT",
 COMMAND(adopt, "adopt", GROUP_STEPS, "VM",
 	"dry-run directory=DIR hosts=HOSTS unit=NEW_UNIT port=NUMBER host=HOST unit-dir=DIR "
 	"copy-bases ahead plan-into=DIR",
-	"a step of protect: make a unit from a VM that libvirt knows", .root = true)
+	"a step of protect: make a unit from a VM that libvirt knows", .root = true, .rare = true)
 COMMAND(create, "create", GROUP_STEPS, "NEW_UNIT",
 	"directory=DIR hosts=HOSTS good-host=HOST from=FILE store=DIR domain=VM port=NUMBER "
 	"host=HOST dry-run unit-dir=DIR",
-	"make a unit from a VM's directory (run it on both hosts)", .root = true)
+	"make a unit from a VM's directory (run it on both hosts)", .root = true, .rare = true)
 COMMAND(seed, "seed", GROUP_STEPS, "UNIT DIR", "move unit-dir=DIR",
 	"accept a copy that was brought by hand", .root = true,
-	.miscount = "give the unit and the directory with the copy; see `vmtwin seed --help`")
+	.miscount = "give the unit and the directory with the copy; see `vmtwin seed --help`",
+	.rare = true, .dangerous = true)
 COMMAND(mode, "mode", GROUP_STEPS, "UNIT [MODE]", "",
-	"choose when a write is acknowledged: sync, semi, flush or async", .root = true)
+	"choose when a write is acknowledged: sync, semi, flush or async", .root = true,
+	.rare = true)
 COMMAND(release, "release", GROUP_STEPS, "UNIT", "dry-run force copy=older,incomplete unit-dir=DIR",
-	"undo adopt: give a unit's VM back to libvirt", .root = true)
+	"undo adopt: give a unit's VM back to libvirt", .root = true,
+	.rare = true, .dangerous = true)
 COMMAND(destroy, "destroy", GROUP_STEPS, "UNIT",
 	"keep-data force copy=older,incomplete unit-dir=DIR",
-	"remove a unit from this host and give the VM's files back", .root = true)
+	"remove a unit from this host and give the VM's files back", .root = true,
+	.rare = true, .dangerous = true)
 
 /* Parts of other commands that the other host asks for. */
 COMMAND(live, "live", NULL, "STEP UNIT COMMAND RESOURCE", "",

@@ -6,6 +6,8 @@ test_usage() {
 	new_vm
 	expect 64 "see vmtwin --help" "$vmtwin" frob
 	expect 64 "did you mean 'status'" "$vmtwin" statsu
+	expect 64 "did you mean 'status'" "$vmtwin" list
+	expect 64 "see vmtwin --help" "$vmtwin" delte
 	expect 64 "see vmtwin --help" "$vmtwin"
 	expect 0 "Usage: vmtwin COMMAND" "$vmtwin" --help
 	for c in status protect unprotect start stop restart set standby unstandby; do
@@ -64,6 +66,16 @@ test_usage() {
 	expect 64 "must be a number" "$vmtwin" log vm1 -n x
 	expect 64 "add --keep-data" "$vmtwin" destroy vm1
 	expect 1 "no unit 'vm1'" destroy
+}
+
+test_first_help() {
+	local command
+	expect 0 "vmtwin help --all" "$vmtwin" --help
+	check "it has no single step" lacks '^  (adopt|create|seed|mode|release|destroy) |Single steps' "$vmtwin" --help
+	for command in status start stop move snapshot backup lost; do expect 0 "  $command " "$vmtwin" --help; done
+	for command in $("$vmtwin" --complete ""); do expect 0 "  $command " "$vmtwin" help --all; done
+	check "a program without rare commands offers no more" lacks 'help --all' "$build/vmtwin-config" --help
+	expect 64 "vmtwin: which unit?" "$vmtwin" delete-here
 }
 
 test_name_of_the_vm() {

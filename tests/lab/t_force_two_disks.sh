@@ -19,9 +19,9 @@ need "a snapshot" job "$host" snapshot vm1
 need "Wednesday's data" eval 'put 3 1M && goes_on 5'
 need "the VM is stopped" job "$host" stop vm1
 need "Monday's images are copied back" on "$host" cp --sparse=always /srv/data.raw /srv/vm1.qcow2 "$vm_dir/"
-need "force-start names the first disk's image" says fail "--image $vm_dir/vm1.qcow2" job "$host" force-start vm1
+need "force-start names the first disk's image" says fail "--image $vm_dir/vm1.qcow2" job "$(other "$host")" force-start vm1
 both="--image $vm_dir/vm1.qcow2 --image $vm_dir/data.raw"
 need "then it asks about the second one" says 1 "vmtwin force-start vm1 $both" job "$host" force-start vm1 --image "$vm_dir/vm1.qcow2" --yes
-need "that advice works" eval "job $host force-start vm1 $both --yes"
+need "that advice works" eval "job $(other "$host") force-start vm1 $both --yes"
 need "the VM starts" job "$host" start vm1
 check "the second disk has Monday's data, and no other" eval 'has 1 0 && has 1 1M'

@@ -47,7 +47,7 @@ check "$host boots, and nobody types anything" lab boot "$lab_name" "$host"
 comes_back "power cut"
 
 expect_refusal
-check "force-start is refused on the secondary" says 1 "PRIM or ALONE" on "$to" vmtwin force-start vm1 --yes
+check "force-start on the secondary asks the VM's host" says 1 "not needed: the VM runs" on "$to" vmtwin force-start vm1 --yes
 check "$host is lost" lab power-cut "$lab_name" "$host"
 is_refused lost
 : >"$console" # what was acknowledged is given up

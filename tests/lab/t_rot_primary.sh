@@ -32,8 +32,9 @@ need "the guest rewrites one block, with the same bytes there" put "$primary" "$
 check "nothing is put back under a running VM" says 1 'vmtwin stop vm1' undo "$primary"
 need "the VM moves to the healthy host" on "$primary" timeout 120 vmtwin move vm1
 need "it is stopped" on "$primary" timeout 120 vmtwin stop vm1
-check "the other host says where to do it" says 5 "$second has" undo "$primary"
-check "the repair is taken back" says 0 "$cold, offset $sector, length 19: put back" undo "$second"
+check "the other host shows the repair before it asks" says 1 "length 19 of $cold" on "$primary" timeout 60 vmtwin verify vm1 --undo "$name"
+check "... and has changed nothing" denies on "$second" grep -qa 'the only good bytes' "$store/data/$cold"
+check "the repair is taken back from there" says 0 "$cold, offset $sector, length 19: put back" undo "$primary"
 check "a second time does no harm" says 0 "new, er, .*written since" undo "$second"
 for host in host1 host2; do
 	check "$host has the good bytes" on $host grep -qa 'the only good bytes' "$store/data/$cold"

@@ -21,7 +21,8 @@ second=$(other "$primary")
 verify=(on "$primary" timeout 300 vmtwin verify vm1)
 
 check "the copies are the same" says 0 "both copies are the same on $primary and $second" "${verify[@]}"
-check "the other host sends the operator here" says 5 "run .vmtwin on $primary verify vm1." on "$second" timeout 15 vmtwin verify vm1
+check "typed on the other host, it comes here" says 0 "both copies are the same on $primary and $second" on "$second" timeout 300 vmtwin verify vm1
+check "... also for programs" says 0 '"complete": *true' on "$second" timeout 300 vmtwin verify vm1 --json
 check "a file beside the images" on "$primary" dd if=/dev/urandom of="$vm_dir/extra" bs=1M count=200 conv=fsync status=none
 check "one byte changes on $second" flip "$second"
 check "it is found and repaired" says 2 "extra, offset 1234567, length 1: the content differs; repaired" "${verify[@]}"

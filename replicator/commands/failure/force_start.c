@@ -13,6 +13,7 @@
 #include "base/text/shell.h"
 #include "cluster/pacemaker/change.h"
 #include "commands/job/ask.h"
+#include "commands/job/elsewhere.h"
 #include "vm/disks/disks.h"
 #include "vm/disks/spare.h"
 #include "vm/files/file.h"
@@ -296,7 +297,7 @@ static enum exit_code read_definition(struct forcing *f)
 		return vt_error(EX_FAILED, "%s: %s" UNCHANGED, f->unit, fail.text);
 	if (!is_primary(f))
 		return vt_error(EX_FAILED,
-				"%s: run this on the host that `vmtwin status %s` shows as PRIM or "
+				"%s: this needs a host that `vmtwin status %s` shows as PRIM or "
 				"ALONE" UNCHANGED,
 				f->unit, f->unit);
 	if (qemu_proc_find(f->conf.domain) > 0)
@@ -313,7 +314,7 @@ static enum exit_code read_definition(struct forcing *f)
 	return EX_DONE;
 }
 
-static enum exit_code force(struct forcing *f, bool yes)
+static enum exit_code force(struct forcing *f, bool yes, bool dry_run)
 {
 	enum exit_code code = read_definition(f);
 	if (code == EX_DONE)
@@ -336,21 +337,49 @@ static enum exit_code force(struct forcing *f, bool yes)
 	       "image no longer fits it.\n\n",
 	       f->unit, f->losses->str);
 	fflush(stdout);
+	if (dry_run)
+		return EX_DONE;
 	code = ask_confirmation(f->unit, yes);
 	if (code != EX_DONE)
 		return code;
 	return carry_out(f);
 }
 
+static enum exit_code relay(const struct vt_call *call, const GPtrArray *images, const char *option)
+{
+	g_autoptr(GStrvBuilder) builder = g_strv_builder_new();
+	g_strv_builder_add_many(builder, "force-start", call->unit, option, NULL);
+	for (unsigned i = 0; i < images->len; i++)
+		g_strv_builder_add_many(builder, "--image", images->pdata[i], NULL);
+	g_auto(GStrv) words = g_strv_builder_end(builder);
+	return elsewhere_run(call, (const char *const *)words);
+}
+
+/* The primary shows what is missing, and the question is asked here, where the terminal is. */
+static enum exit_code force_elsewhere(const struct vt_call *call, const GPtrArray *images)
+{
+	bool yes = vt_given(call, "yes"), dry_run = vt_given(call, "dry-run");
+	enum exit_code code = EX_DONE;
+	if (dry_run || !yes)
+		code = relay(call, images, "--dry-run");
+	if (code != EX_DONE || dry_run)
+		return code;
+	code = ask_confirmation(call->unit, yes);
+	if (code != EX_DONE)
+		return code;
+	return relay(call, images, "--yes");
+}
+
 enum exit_code force_start_command(const struct vt_call *call)
 {
-	bool yes = vt_given(call, "yes");
 	g_autoptr(GPtrArray) images = g_ptr_array_new();
 	for (int i = 0; i < call->options; i++)
 		if (strcmp(call->option[i].name, "image") == 0)
 			g_ptr_array_add(images, (char *)call->option[i].value);
+	if (elsewhere_is_primary(call))
+		return force_elsewhere(call, images);
 	struct forcing f = {.unit = call->unit, .images = images, .losses = g_string_new("")};
-	enum exit_code code = force(&f, yes);
+	enum exit_code code = force(&f, vt_given(call, "yes"), vt_given(call, "dry-run"));
 	def_free(&f.def);
 	records_free(&f.records);
 	g_string_free(f.losses, true);
@@ -358,12 +387,13 @@ enum exit_code force_start_command(const struct vt_call *call)
 }
 
 const char force_start_help[] =
-    "Usage: vmtwin force-start UNIT [--image FILE]... [--yes]\n\n"
+    "Usage: vmtwin force-start UNIT [--image FILE]... [--dry-run] [--yes]\n\n"
     "The cluster does not start a VM if the other host alone has the newest data of a\n"
     "disk, if the state of its TPM or its NVRAM is lost, or if two images of a disk may be\n"
-    "the right one. Run this on the host that is PRIM or ALONE. It lists what is missing or\n"
+    "the right one. Type this on either host. It lists what is missing or\n"
     "unclear, and asks for the unit's name. The VM then starts from the newest images that\n"
     "the unit has. No file is deleted.\n\n"
     "  --image FILE   start the disk that has this image from it, and from none above it\n"
+    "  --dry-run      only show that list\n"
     "  --yes          do not ask; for scripts\n\n"
     "Exit codes: 0 done, 1 refused, not confirmed or not needed, 64 wrong usage.\n";

@@ -58,7 +58,7 @@ const char on_help[] =
     "       vmtwin on HOST force-primary UNIT --yes\n"
     "       vmtwin on HOST discard-fork UNIT --yes\n\n"
     "Runs the command on HOST, through the cluster, and prints its output. Ctrl-C does not\n"
-    "stop it there. The commands check, force-start, mode, seed, create, adopt, release and\n"
-    "destroy also act only on the host where they are typed; log in there for them.\n\n"
+    "stop it there. The commands check, mode, seed, create, adopt, release and destroy also\n"
+    "act only on the host where they are typed; log in there for them.\n\n"
     "Here, explain always shows everything, as with --verbose.\n\n"
     "Exit codes: those of the command; 1 HOST cannot be asked, 64 wrong usage.\n";

@@ -16,6 +16,8 @@
 #include "base/report/states.h"
 #include "base/text/shell.h"
 #include "commands/job/ask.h"
+#include "commands/job/elsewhere.h"
+#include "commands/job/job.h"
 #include "commands/inspect/verify.h"
 #include "commands/job/work.h"
 
@@ -139,6 +141,15 @@ static enum exit_code verify(const char *unit, bool gentle, bool json)
 	return report(unit, &reply, json, begun);
 }
 
+static enum exit_code verify_at_primary(const struct vt_call *call, bool json)
+{
+	if (!elsewhere_is_primary(call))
+		return verify(call->unit, false, json);
+	if (isatty(STDERR_FILENO) == 1)
+		fprintf(stderr, "comparing on the other host, which has the VM (Ctrl-C ends it)\n");
+	return elsewhere_run(call, ARGV("verify", call->unit, json ? "--json" : NULL));
+}
+
 /* ---- for the timer ---- */
 
 /*
@@ -215,6 +226,8 @@ enum exit_code verify_command(const struct vt_call *call)
 	if (due == (call->unit != NULL))
 		return vt_error(EX_BAD_USAGE, "%s See `vmtwin verify --help`",
 				due ? "--due takes no unit." : "which unit?");
+	if (job_is_relayed() && (due || drop || vt_given(call, "unit-dir")))
+		return vt_error(EX_BAD_USAGE, "the other host may not ask for this");
 	if (due)
 		return verify_due();
 	if (list)
@@ -223,16 +236,16 @@ enum exit_code verify_command(const struct vt_call *call)
 		return verification_undo(call, &kept, yes);
 	if (drop)
 		return verification_delete(call->unit, &kept, yes);
-	return verify(call->unit, false, json);
+	return verify_at_primary(call, json);
 }
 
 const char verify_help[] =
     "Usage: vmtwin verify UNIT [--repair] [--json]\n"
     "       vmtwin verify UNIT --list | --undo NAME | --delete NAME\n"
     "       vmtwin verify --due\n\n"
-    "Run it on the host that has the VM. It compares names, attributes and content, and\n"
-    "names each file and range that differs. The other copy is repaired from this host's,\n"
-    "which is what the VM reads, and cannot take over until then. What is replaced is kept.\n"
+    "Type it on either host. It compares names, attributes and content, and names each file\n"
+    "and range that differs. The secondary's copy is repaired from the one that the VM reads,\n"
+    "and cannot take over until then. What is replaced is kept.\n"
     "What one disk cannot read is taken from the other.\n"
     "The VM's own reads and writes come first. To stop it, press Ctrl-C.\n\n"
     "  --repair         has no effect: differences are always repaired\n"
@@ -244,5 +257,5 @@ const char verify_help[] =
     "  --yes            do not ask; for scripts\n"
     "  --unit-dir DIR   directory of the unit files (default: " VT_UNIT_DIR ")\n\n"
     "Exit codes: 0 both copies are the same, 1 refused, or not all was compared, 2 there are\n"
-    "or were differences, 3 vmtwind does not run, 4 unit not started or no answer, 5 this\n"
-    "host does not have the VM, 64 wrong usage.\n";
+    "or were differences, 3 vmtwind does not run, 4 unit not started or no answer, 5 no host\n"
+    "that can be asked has the VM, 64 wrong usage.\n";

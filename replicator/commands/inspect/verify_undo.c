@@ -16,6 +16,7 @@
 
 #include "commands/job/ask.h"
 #include "commands/job/beneath.h"
+#include "commands/job/elsewhere.h"
 #include "commands/inspect/verify.h"
 #include "vm/running/qemu_proc.h"
 #include "vm/unit/dirs.h"
@@ -115,8 +116,7 @@ static enum exit_code need_stopped_here(struct undo *u)
 	const char *name = u->conf.name;
 	const struct status_unit *unit = job_overview(&overview, name);
 	if (unit && status_is_primary(&unit->host[1])) {
-		job_fail(&u->job, "%s has the VM's files; run this command there",
-			 unit->host[1].name);
+		job_fail(&u->job, "%s has the VM's files now; try again", unit->host[1].name);
 		return EX_ELSEWHERE;
 	}
 	if (!unit || !status_is_primary(&unit->host[0]))
@@ -135,6 +135,27 @@ static int is_record(const struct dirent *e)
 	return fnmatch("*" COMPARE_REPAIR_SUFFIX, e->d_name, 0) == 0;
 }
 
+static enum exit_code ask(const char *unit, bool yes)
+{
+	if (!job_is_relayed())
+		puts("These ranges will get those bytes again on both hosts, unless they were "
+		     "written since.");
+	return ask_confirmation(unit, yes);
+}
+
+/* Only the primary is sure to have the list, so a person sees that host's before the question. */
+static enum exit_code undo_elsewhere(const struct vt_call *call, const char *name, bool yes)
+{
+	enum exit_code code = EX_DONE;
+	if (!yes)
+		code = elsewhere_run(call, ARGV("verify", call->unit, "--undo", name));
+	if (code == EX_DONE)
+		code = ask(call->unit, yes);
+	if (code != EX_DONE)
+		return code;
+	return elsewhere_run(call, ARGV("verify", call->unit, "--undo", name, "--yes"));
+}
+
 static enum exit_code undo_all(struct undo *u, struct dirent **records, int count, bool yes)
 {
 	enum exit_code code = need_stopped_here(u);
@@ -142,9 +163,9 @@ static enum exit_code undo_all(struct undo *u, struct dirent **records, int coun
 		code = load(u, records[i]->d_name);
 	if (code != EX_DONE)
 		return code;
-	puts("These ranges will get those bytes again on both hosts, unless they were written "
-	     "since.");
-	code = ask_confirmation(u->conf.name, yes);
+	if (job_is_relayed() && !yes)
+		return EX_DONE; /* the other host asks */
+	code = ask(u->conf.name, yes);
 	if (code != EX_DONE || job_detach(&u->job, &code) || !gate_pass(&u->job, &code))
 		return code;
 	code = need_stopped_here(u);
@@ -168,6 +189,8 @@ enum exit_code verification_undo(const struct vt_call *call, const struct verifi
 	static struct undo u; /* large */
 	char path[DIR_PATH_MAX];
 	struct dirent **records = NULL;
+	if (!vt_given(call, "unit-dir") && elsewhere_is_primary(call))
+		return undo_elsewhere(call, kept->name, yes);
 	enum exit_code code = verification_show(call->unit, kept, path);
 	if (code != EX_DONE)
 		return code;

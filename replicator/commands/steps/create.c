@@ -338,6 +338,7 @@ const char create_help[] =
     "Usage: vmtwin create UNIT --directory DIR --hosts A,B --good-host A\n"
     "                          [--store DIR] [--domain NAME] [--port N] [--host NAME]\n"
     "       vmtwin create UNIT --from FILE --good-host A [--host NAME]\n\n"
+    "A single step of 'vmtwin protect'. It makes no VM, but a unit from a VM's directory.\n"
     "Shut the VM down, then run the same command on both hosts. On the good host the VM's\n"
     "directory is renamed into the store, and nothing is copied. On the other host the\n"
     "directory must be empty or absent. If the command was interrupted, run it again.\n\n"

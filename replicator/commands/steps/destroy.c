@@ -20,8 +20,10 @@ enum exit_code destroy_command(const struct vt_call *call)
 	const char *unit = call->unit;
 	if (!keep)
 		return vt_error(EX_BAD_USAGE,
-				"add --keep-data, which means that the VM's files are moved back "
-				"to its directory; vmtwin never deletes them");
+				"this single step removes the unit from this host, and neither "
+				"switches a VM off nor deletes it; for those, see `vmtwin --help`. "
+				"To go on, add --keep-data, which means that the VM's files are "
+				"moved back to its directory");
 	if (destroy_unit(&j, unit, &fail) < 0)
 		return vt_error(EX_FAILED, "%s: %s", unit, fail.text);
 	/* The directory is not filled if no files had arrived, or if the disk is a new one. */
@@ -38,6 +40,7 @@ enum exit_code destroy_command(const struct vt_call *call)
 
 const char destroy_help[] =
     "Usage: vmtwin destroy UNIT --keep-data [--force] [--copy older|incomplete]\n\n"
+    "A single step of 'vmtwin unprotect'. It neither switches a VM off nor deletes it.\n"
     "Removes the unit from this host. First take the VM out of the cluster with\n"
     "'vmtwin-config remove UNIT'. The VM's files are moved back to its directory, where\n"
     "libvirt finds them as before. The metadata is kept in the store under another name.\n\n"

@@ -41,9 +41,8 @@ static void start(struct worker *w, struct verify **v, uint32_t id, bool gentle)
 					     .gentle = gentle};
 	if (w->core.role != CORE_PRIMARY) {
 		snprintf(text, sizeof text,
-			 "unit %s: %s does not have the VM; to compare from the other host, run "
-			 "`vmtwin on %s verify %s`",
-			 w->conf.name, w->who.self_name, w->who.peer_name, w->conf.name);
+			 "unit %s: %s does not have the VM; see `vmtwin status %s`", w->conf.name,
+			 w->who.self_name, w->conf.name);
 		worker_reply(w, id, -EREMOTE, text);
 		return;
 	}

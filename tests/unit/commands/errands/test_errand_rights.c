@@ -127,6 +127,8 @@ static void a_job_is_begun_only_for_the_hosts_of_its_unit(void **)
 	static const char *const jobs[] = {
 	    "on\na\nforce-primary\nvm1\n--yes",
 	    "on\na\nexplain\nvm1",
+	    "verify\nvm1\n--json",
+	    "force-start\nvm1\n--dry-run",
 	    "set\n--restart\nvm1\nmode=semi\nrestarts=",
 	    "add-disk\n--\nvm1\n1G",
 	    "remove-disk\n--yes\n--\nvm1\nvdb",
