@@ -232,7 +232,7 @@ advice_of_cluster() {
 	crm_attribute --type crm_config --name stop-all-resources --update true
 	because "are stopped" 'pcs property set stop-all-resources=false'
 	set_meta vm1 target-role Stopped
-	because "is disabled" 'vmtwin start %s'
+	because "is set to stay off" 'vmtwin start %s'
 	cluster stop stop
 	pcs -f "$CIB_file" resource disable vm1-mirror-clone
 	because "vm1-mirror-clone is disabled" 'pcs resource enable %s'

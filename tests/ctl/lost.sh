@@ -79,7 +79,7 @@ lost_goes_on() {
 	facts usable=yes role=primary
 	expect 0 "vm1: running on h1" typed h2 "$vmtwin" lost h2
 	set_meta vm1 target-role Stopped && sed -i 's/vm1_start_0" operation="start"/vm1_stop_0" operation="stop"/' "$CIB_file"
-	expect 0 "vm1: stays off: vm1 is disabled" "${lost[@]}"
+	expect 0 "vm1: stays off: vm1 is set to stay off" "${lost[@]}"
 	facts standing=syncing && says "${lost[@]}"
 	advised commands/failure/lost_unit.c 'vmtwin explain %s'
 	facts && mv "$replay_dir/explain" "$work/later" && facts "usable=not yet"

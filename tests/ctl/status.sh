@@ -187,11 +187,11 @@ test_status_vm() {
 	status_of_readiness "$dir/status"
 	explain_on_terminal "$dir"
 	answer 'active="false" target_role="Stopped"/>' ""
-	expect 1 "host2  PRIM     green    uptodate      off       VM: off: vm1 is disabled; run \`vmtwin start vm1\`" "$vmtwin" status
+	expect 1 "host2  PRIM     green    uptodate      off       VM: vm1 is set to stay off; run \`vmtwin start vm1\`" "$vmtwin" status
 	local no_image
 	no_image='<failure op_key="vm1_start_0" node="host1" exitcode="1" exitreason="no image"/><failure op_key="vm1_start_0" node="host2" exitcode="1" exitreason="no image"/>'
 	answer 'active="false"/>' "$no_image"
-	expect 2 "host2  PRIM     red      uptodate      off       VM: off: start of vm1 failed on host2: no image; run \`pcs resource cleanup vm1\`" "$vmtwin" status
+	expect 2 "host2  PRIM     red      uptodate      off       VM: start of vm1 failed on host2: no image; run \`pcs resource cleanup vm1\`" "$vmtwin" status
 	json=$("$vmtwin" status --json)
 	same "json's exit code" 2 $?
 	if command -v jq >/dev/null; then
@@ -204,7 +204,7 @@ test_status_vm() {
 	expect 0 "host2  PRIM     green    uptodate      -" "$vmtwin" status
 	# nobody would start it again: the host that has its mirror looks for its process
 	sed -i 's/unit0.state=SECOND/unit0.state=PRIM/; s/peer.state=PRIM/peer.state=SECOND/' "$dir/status"
-	expect 2 "VM: off: Pacemaker does not answer on this host, and nothing else starts the VM; run \`pcs cluster start\`" "$vmtwin" status
+	expect 2 "VM: Pacemaker does not answer on this host, and nothing else starts the VM; run \`pcs cluster start\`" "$vmtwin" status
 	expect 0 "the VM: off: Pacemaker does not answer on this host, and nothing else starts the VM; run \`pcs cluster start\`" "$vmtwin" explain vm1
 	umount /usr/sbin/crm_mon
 	kill "$PACEMAKER_PID" && wait "$PACEMAKER_PID" 2>/dev/null

@@ -93,7 +93,7 @@ pcs() { on host1 timeout 60 pcs "$@"; }
 disabled() {
 	begin "the VM is disabled"
 	check "$what" pcs resource disable vm1
-	is_explained "$secondary" "off orange 1" "vm1 is disabled" "the cluster stops the VM"
+	is_explained "$secondary" "off orange 1" "vm1 is set to stay off" "the cluster stops the VM"
 	returns "$secondary"
 }
 paused() {
@@ -151,7 +151,7 @@ stay_off() {
 	begin "shut down from inside, stay_off"
 	check "$what: set" pcs resource update vm1 on_guest_shutdown=stay_off
 	check "$what: virsh shutdown" on "$primary" virsh -q shutdown vm1
-	is_explained "$secondary" "off orange 1" "vm1 is disabled" "the guest has shut down, and the VM stays off"
+	is_explained "$secondary" "off orange 1" "vm1 is set to stay off" "the guest has shut down, and the VM stays off"
 	returns "$secondary"
 	check "$what: unset" pcs resource update vm1 on_guest_shutdown=
 }

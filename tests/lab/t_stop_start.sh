@@ -14,7 +14,7 @@ check "it has stopped" domain_is_off
 check "the mirror stays green" throughout 3 is_mirrored
 check "status shows PRIM and SECOND green" wait_for 30 both_green
 check "status says that the VM is off, and how to start it" says 1 "vmtwin start vm1" on host1 timeout 15 vmtwin status vm1
-check "so does explain" says 0 "the VM: off: vm1 is disabled" on host1 timeout 15 vmtwin explain vm1
+check "so does explain" says 0 "the VM: off: vm1 is set to stay off" on host1 timeout 15 vmtwin explain vm1
 check "both hosts hold the same bytes" stores_equal
 check "disable the mirror" on host1 timeout 60 pcs resource disable vm1-mirror-clone
 check "nothing is mounted any more" wait_for 60 unmounted

@@ -15,7 +15,7 @@ hooks_have() { jq -s ".[$hooks_before:]" "$hooks" | json_says "$1"; } # FILTER
 names_lost_host() { on "$primary" cat /run/vmtwin-watch/state.json | json_says "any(.alarms[]; .command == \"vmtwin lost $secondary\")"; }
 fits_80_columns() {
 	on "$primary" env COLUMNS=80 vmtwin status | tee "$lab_dir/status"
-	grep -q '^    VM: paused' "$lab_dir/status" && ! grep -E '^(vm1| ).{80}' "$lab_dir/status"
+	grep -q '^    VM: .*paused' "$lab_dir/status" && ! grep -E '^(vm1| ).{80}' "$lab_dir/status"
 }
 
 need "the office's servers" office_make

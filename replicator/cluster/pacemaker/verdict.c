@@ -69,10 +69,12 @@ static bool by_cluster(const struct question *q, struct vm_cause *c)
 
 static bool by_operator(const struct question *q, struct vm_cause *c)
 {
-	return q->r->disabled &&
-	       because(c, true,
-		       q->unit ? VT_SHELL("vmtwin", "start", q->unit)
-			       : VT_SHELL("pcs", "resource", "enable", name_of(q->r)),
+	if (!q->r->disabled)
+		return false;
+	if (q->unit)
+		return because(c, true, VT_SHELL("vmtwin", "start", q->unit),
+			       "%s is set to stay off", name_of(q->r));
+	return because(c, true, VT_SHELL("pcs", "resource", "enable", name_of(q->r)),
 		       "%s is disabled", name_of(q->r));
 }
 

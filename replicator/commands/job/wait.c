@@ -246,6 +246,8 @@ bool job_await(struct job *job, struct job_waiting *w)
 	c.change_ns = c.answer_ns = c.no_stop_ns = vt_boottime_ns();
 	if (w->shown_on)
 		name_state(c.state, sizeof c.state, VT_VM_RUNNING, w->shown_on);
+	else if (w->aim.goal == JOB_RUNS) /* that it is still off is no news */
+		name_state(c.state, sizeof c.state, VT_VM_OFF, "");
 	enum job_outcome outcome = JOB_PENDING;
 	if (w->shared && job->site)
 		outcome = judge(job, w, &c);

@@ -108,7 +108,7 @@ static void put_vm(FILE *out, const struct status_unit *unit)
 			     (unit->host[0].ready.state == VT_READY_NO ||
 			      unit->host[1].ready.state == VT_READY_NO)))
 		return;
-	fprintf(out, NOTE "VM: %s: ", status_vm_word(unit));
+	fputs(NOTE "VM: ", out);
 	for (unsigned i = 0; i < vm->conditions; i++) {
 		const struct status_condition *c = &vm->condition[i];
 		fputs(i ? "; also: " : "", out);

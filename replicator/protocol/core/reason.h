@@ -38,7 +38,7 @@
 	X(OUTDATED, "this copy is outdated, because %P has newer data. When the unit runs on "     \
 		    "%P, this host resynchronises by itself")                                      \
 	X(SYNCING, "this copy is incomplete, because its resynchronisation from %P has not "       \
-		   "ended. It continues by itself when %P is running and the data link works")     \
+		   "ended. That needs no command, only a working data link to %P")                 \
 	X(UNCERTAIN, "it is not known whether %P went on alone in the meantime. Start %P; if "     \
 		     "it is lost for good, run `vmtwin lost %P`")                                  \
 	X(NO_EVIDENCE, "%P cannot be reached and is not known to be dead: waiting for fencing "    \

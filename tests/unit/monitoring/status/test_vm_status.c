@@ -141,7 +141,7 @@ static void a_vm_may_run_past_the_cluster(void **)
 	see("vm-runs=1;member=no;");
 	assert_false(unit->vm.stray);
 	see("vm-runs=1;");
-	assert_true(is_shown("VM: running: domain my vm was started on host2 past the cluster"));
+	assert_true(is_shown("VM: domain my vm was started on host2 past the cluster"));
 	assert_true(is_shown("vm1 does not start on host1"));
 	assert_string_equal(status_health_of(unit).command, "vmtwin start vm1");
 	assert_int_equal(status_colour_shown(unit, 0), VT_ORANGE);
@@ -182,7 +182,7 @@ static void a_host_without_vmtwind_has_only_the_reason(void **)
 	see("");
 	assert_true(unit->vm.cause_unreported);
 	assert_int_equal(unit->vm.colour, VT_ORANGE);
-	assert_true(is_shown("VM: degraded: domain vm1 is paused by a user"));
+	assert_true(is_shown("VM: domain vm1 is paused by a user"));
 	see("vm-unmirrored=vdc;");
 	assert_false(unit->vm.cause_unreported);
 }
