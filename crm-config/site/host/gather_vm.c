@@ -9,6 +9,7 @@
 #include "base/text/shell.h"
 #include "base/text/xml.h"
 #include "crm-config/site/host/parts.h"
+#include "vm/disks/hardware.h"
 #include "vm/disks/lacks.h"
 #include "vm/disks/volume.h"
 #include "vm/running/dirty_layer.h"
@@ -174,6 +175,7 @@ void host_inspect_domain(struct host_libvirt *l, const struct vt_unitconf *u, co
 		take_snapshot(records, d);
 	if (!u->drbd)
 		d->job = find_job(u, records->where.at);
+	vm_hardware_inspect(live, xml, records->where, &d->hardware);
 	d->disks = d->needs = 0;
 	d->source = HOST_S_NONE;
 	if (xml && host_domain_parse(d, xml, &fail) == 0)

@@ -236,6 +236,7 @@ struct host_domain {
 	char namesake[128];	 /* another VM in libvirt that has its name or its uuid; "": none */
 	char namesake_uuid[VT_UUID_TEXT];
 	char unfit[400]; /* why QEMU here can't run that machine or CPU; "": it can */
+	struct vt_hardware hardware;
 	uint64_t memory_kib;
 	/* The size of its huge pages: 0 if it uses none, DEF_PAGE_DEFAULT for the default size. */
 	uint64_t page_kib;

@@ -48,6 +48,7 @@ static void judge(struct ready_site *site, struct work *w, struct host_libvirt *
 					     .ready = &out[i]};
 		w->findings.count = 0;
 		host_check_domain(&j, i, &w->domain[i]);
+		out[i].hardware = w->domain[i].hardware;
 	}
 	ready_judge_moves(site, host_libvirt_connection(libvirt), out);
 }

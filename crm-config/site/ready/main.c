@@ -100,6 +100,7 @@ static void send_verdict(const struct judge *j, const char *unit, const struct v
 		vt_kv_add(&kv, "users", "%s", users);
 	add_digest(j, unit, &kv);
 	vt_ready_put(verdict, &kv);
+	vt_hardware_put(&verdict->hardware, VT_KV_MAX, &kv);
 	if (send(j->fd, kv.bytes, kv.len, MSG_NOSIGNAL) < 0)
 		exit(0);
 }
@@ -290,7 +291,10 @@ static void take_answer(struct part *p, unsigned unit, const struct answer *a)
 		command = p->if_down;
 	else if (a->fail.code == -ETIMEDOUT)
 		command = p->if_late;
-	*verdict = a->done ? a->verdict[unit] : (struct vt_ready){.state = VT_READY_UNREPORTED};
+	/* A VM keeps its hardware while libvirt does not answer. */
+	const struct vt_ready unjudged = {.state = VT_READY_UNREPORTED,
+					  .hardware = verdict->hardware};
+	*verdict = a->done ? a->verdict[unit] : unjudged;
 	vt_ready_note(verdict, a->done ? VT_READY_YES : VT_READY_DOUBT, p->cause,
 		      a->done ? "" : command, "%s", a->done ? "" : a->fail.text);
 }

@@ -43,6 +43,8 @@ void vt_ready_merge(struct vt_ready *r, const struct vt_ready *other)
 	r->dependent = r->dependent || other->dependent;
 	r->manual = r->manual || other->manual;
 	r->bmc_only = r->bmc_only || other->bmc_only;
+	if (other->hardware.known)
+		r->hardware = other->hardware;
 	if (other->live.cpu[0])
 		r->live = other->live;
 	if (other->failed_device[0])
@@ -153,6 +155,7 @@ void vt_ready_take(struct vt_ready *r, const struct vt_kv *kv, const char *prefi
 	snprintf(r->live.obstacle, sizeof r->live.obstacle, "%s", value_of(kv, prefix, "-no-live"));
 	vt_text_line(r->failed_device, sizeof r->failed_device, value_of(kv, prefix, "-device"));
 	r->around = vt_surroundings_take(kv, prefix);
+	vt_hardware_take(&r->hardware, kv, prefix);
 	r->snapshot = vt_snapshot_take(kv, prefix);
 	r->job = vt_job_take(kv, prefix);
 	r->live.time = vt_move_time_take(kv, prefix);

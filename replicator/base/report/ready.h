@@ -7,6 +7,7 @@
 #define VMTWIN_BASE_REPORT_READY_H
 
 #include "base/job/report.h"
+#include "base/report/hardware.h"
 #include "base/report/move_time.h"
 #include "base/report/snapshot.h"
 #include "base/report/surroundings.h"
@@ -60,6 +61,7 @@ struct vt_ready {
 	char command[VT_READY_TEXT]; /* helps if typed on the host that judges; "": none does */
 	struct vt_ready_live live;
 	struct vt_surroundings around;
+	struct vt_hardware hardware;
 	struct vt_snapshot snapshot; /* in this host's copy */
 	struct vt_job job;	     /* that runs here, or else the one that has a record */
 };
@@ -82,7 +84,7 @@ static inline bool vt_ready_is_only_untested(const struct vt_ready *r)
 void vt_ready_redirect(struct vt_ready *r, const char *gone, const char *stand_in);
 /* Merges into r what another part of the check has found. The more important finding stays. */
 void vt_ready_merge(struct vt_ready *r, const struct vt_ready *other);
-/* Returns true if a and b are equal, ignoring `checking` and the size of the snapshot. */
+/* Returns true if a and b are equal, ignoring `checking`, the hardware and snapshots' sizes. */
 bool vt_ready_same(const struct vt_ready *a, const struct vt_ready *b);
 /* Returns true if the host has really judged; false if not, even if it shows a doubt for that. */
 bool vt_ready_is_verdict(const struct vt_ready *r);
@@ -99,7 +101,7 @@ const char *vt_ready_line(const struct vt_ready *r, const char *host, char out[V
 
 /*
  * Adds *r to kv as the keys ready, ready-text and so on (docs/internals/CONTROL.md). Adds nothing
- * for VT_READY_UNREPORTED.
+ * for VT_READY_UNREPORTED. The hardware is left to vt_hardware_put(), for the room that remains.
  */
 void vt_ready_put(const struct vt_ready *r, struct vt_kv *kv);
 /*

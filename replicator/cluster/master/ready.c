@@ -199,6 +199,11 @@ void master_ready_put(const struct master_unit *unit, struct vt_kv *kv)
 		vt_kv_add(kv, "file", "%s", e->file);
 }
 
+void master_ready_put_hardware(const struct master_unit *unit, struct vt_kv *kv)
+{
+	vt_hardware_put(&entry_of(unit)->verdict.hardware, GROUP_STATUS_MAX, kv);
+}
+
 /* A ready host is logged only if it was not ready before. */
 static void log_change(const struct master_unit *unit, const char *host, const struct vt_ready *now,
 		       struct vt_ready *logged)
@@ -249,6 +254,7 @@ static void take_verdict(struct master_unit *unit, const struct vt_kv *kv)
 	bool edited = strcmp(e->file, file ? file : "") != 0;
 	snprintf(e->file, sizeof e->file, "%s", file ? file : "");
 	struct vt_ready before = shown(e);
+	const struct vt_hardware hardware = e->verdict.hardware;
 	vt_ready_take(&e->verdict, kv, "");
 	e->round = vt_kv_long(kv, "round", 0);
 	if (users)
@@ -256,6 +262,8 @@ static void take_verdict(struct master_unit *unit, const struct vt_kv *kv)
 	struct vt_ready now = shown(e);
 	if (users || edited || !vt_ready_same(&before, &now))
 		announce(unit);
+	else if (!vt_hardware_same(&hardware, &e->verdict.hardware))
+		master_send_status(unit);
 	log_change(unit, unit->m->self_name, &now, &e->logged[0]);
 }
 

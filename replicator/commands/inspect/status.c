@@ -9,6 +9,7 @@
 
 #include "commands/inspect/nagios.h"
 #include "cluster/pacemaker/ask.h"
+#include "monitoring/status/hardware.h"
 #include "monitoring/status/jobs.h"
 #include "monitoring/status/sample.h"
 #include "commands/command.h"
@@ -47,6 +48,8 @@ static enum exit_code show(const char *unit, const struct status_list *list, boo
 		status_print_table(stdout, list, isatty(STDOUT_FILENO));
 	else
 		puts("no units on this host; to make one, see `vmtwin protect --help`");
+	if (!json && unit[0])
+		status_print_hardware(stdout, &list->unit[0]);
 	if (!json) {
 		status_print_unitless_jobs(stdout, list);
 		status_print_versions(stdout, list);
@@ -130,6 +133,7 @@ const char status_help[] =
     "To see why, run 'vmtwin explain UNIT'.\n"
     "Below the table are each unit's last backup and drill, which change no colour, the\n"
     "running VMs that belong to no unit, and what it costs if the hosts' versions differ.\n"
+    "With UNIT, it also shows the VM's memory, processors, disks and CD drives.\n"
     "If vmtwind does not answer within 5 s, the units' workers on this host are asked "
     "instead.\n\n"
     "Exit codes: 0 all hosts green and all VMs running, 1 a host is orange or unknown, or a\n"

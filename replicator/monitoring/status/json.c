@@ -6,6 +6,7 @@
 
 #include "base/text/text.h"
 #include "base/text/json.h"
+#include "monitoring/status/hardware.h"
 #include "monitoring/status/jobs.h"
 #include "monitoring/status/live.h"
 #include "monitoring/status/snapshots.h"
@@ -143,6 +144,7 @@ static void add_unit(struct json_object *units, const struct status_unit *unit)
 	add_host(hosts, unit, 1);
 	add_vm(to, unit);
 	add_health(to, unit);
+	status_json_hardware(to, unit);
 	if (unit->differ[0])
 		vt_json_text(to, "files_differ", unit->differ);
 	status_json_snapshot(to, unit);

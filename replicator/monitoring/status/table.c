@@ -7,6 +7,7 @@
 #include "base/text/advice.h"
 #include "base/text/text.h"
 #include "base/text/wrap.h"
+#include "monitoring/status/hardware.h"
 #include "monitoring/status/live.h"
 #include "monitoring/status/snapshots.h"
 #include "monitoring/status/spares.h"
@@ -306,6 +307,8 @@ void status_print_table(FILE *out, const struct status_list *list, bool ansi)
 		print_rows(out, &list->unit[i], &layout);
 	for (unsigned i = 0; i < list->count; i++)
 		print_differ(out, &list->unit[i]);
+	for (unsigned i = 0; i < list->count; i++)
+		status_print_pending(out, &list->unit[i]);
 	status_print_jobs(out, list);
 	status_print_snapshots(out, list);
 	struct status_backups newest = {.since = 0};

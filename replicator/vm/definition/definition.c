@@ -229,13 +229,46 @@ static void take_cpu(struct def_vm *def, const xmlNode *cpu)
 static void take_memory(struct def_vm *def)
 {
 	const xmlNode *memory = vt_xml_child(def->node, "memory"),
+		      *current = vt_xml_child(def->node, "currentMemory"),
 		      *huge = vt_xml_child(vt_xml_child(def->node, "memoryBacking"), "hugepages"),
 		      *page = vt_xml_child(huge, "page");
 	def->memory_kib = vm_kib_of(vt_xml_text(memory), vt_xml_attr(memory, "unit"));
+	def->current_memory_kib = def->memory_kib;
+	if (current)
+		def->current_memory_kib =
+		    vm_kib_of(vt_xml_text(current), vt_xml_attr(current, "unit"));
 	if (huge)
 		def->page_kib =
 		    page ? vm_kib_of(vt_xml_attr(page, "size"), vt_xml_attr(page, "unit"))
 			 : DEF_PAGE_DEFAULT;
+}
+
+static void take_processors(struct def_vm *def)
+{
+	const xmlNode *vcpu = vt_xml_child(def->node, "vcpu");
+	const char *current = vt_xml_attr(vcpu, "current");
+	def->processors = vcpu ? (unsigned)strtoul(vt_xml_text(vcpu), NULL, 10) : 1;
+	def->current_processors =
+	    current[0] ? (unsigned)strtoul(current, NULL, 10) : def->processors;
+}
+
+static unsigned count_devices(const struct def_vm *def, const char *kind)
+{
+	unsigned count = 0;
+	for (const xmlNode *n = def->devices ? def->devices->children : NULL; n; n = n->next)
+		count += vt_xml_is(n, kind);
+	return count;
+}
+
+bool def_has_same_devices(const struct def_vm *a, const struct def_vm *b)
+{
+	static const char *const kinds[] = {"interface", "hostdev", "filesystem", "tpm",
+					    "graphics",	 "video",   "sound",	  "rng",
+					    "serial",	 "channel", "redirdev",	  "vsock"};
+	for (size_t i = 0; i < sizeof kinds / sizeof kinds[0]; i++)
+		if (count_devices(a, kinds[i]) != count_devices(b, kinds[i]))
+			return false;
+	return true;
 }
 
 /* ---- the whole ------------------------------------------------------------------------------- */
@@ -269,6 +302,7 @@ struct def_vm def_of(xmlNode *domain)
 	take_firmware(&def, os);
 	take_cpu(&def, vt_xml_child(domain, "cpu"));
 	take_memory(&def);
+	take_processors(&def);
 	take_disks(&def, def.devices, &def.disks);
 	if (domain)
 		def_take_needs(&def);

@@ -136,7 +136,9 @@ struct def_vm {
 	const char *name, *uuid;
 	const char *type, *emulator, *arch, *machine;
 	const char *user; /* QEMU's, as in a label: "+107:+107" */
-	uint64_t memory_kib;
+	/* The most that it can have while it runs, and what it has, or is started with. */
+	uint64_t memory_kib, current_memory_kib;
+	unsigned processors, current_processors;
 	uint64_t page_kib; /* of its huge pages, or DEF_PAGE_DEFAULT; 0: it has none */
 	struct {
 		const xmlNode *node; /* for questions to libvirt */
@@ -208,6 +210,11 @@ void def_free(struct def_vm *def);
 
 /* Returns def's disk with that target, such as "vda", or NULL if there is none. */
 struct def_disk *def_disk(const struct def_vm *def, const char *target);
+/*
+ * Returns true if a and b have equally many network cards, screens, devices of the host and so on.
+ * It ignores disks, and the kinds of device that libvirt adds to a running VM by itself.
+ */
+bool def_has_same_devices(const struct def_vm *a, const struct def_vm *b);
 /*
  * Returns zeroed memory that is freed with def. If out of memory, it returns NULL and makes def
  * invalid.

@@ -44,10 +44,11 @@ static void add(const char *prefix, const char *pairs)
 	}
 }
 
-static void see(const char *of_host2)
+static void see_both(const char *of_host1, const char *of_host2)
 {
 	vt_kv_init(look.page);
 	add("", "cluster=joined;");
+	add("unit0.", of_host1);
 	add("unit0.",
 	    "name=vm1;domain=my "
 	    "vm;host=host1;state=SECOND;colour=green;uptodate=1;ready=yes;ready-takeover_s=12;");
@@ -56,6 +57,11 @@ static void see(const char *of_host2)
 	look.list.count = 0;
 	assert_int_equal(status_add_page(&look.list, look.page, 0, ""), 1);
 	status_inspect_vms(&look, &crm);
+}
+
+static void see(const char *of_host2)
+{
+	see_both("", of_host2);
 }
 
 static bool is_shown(const char *words)
@@ -107,6 +113,19 @@ static void an_outdated_copy_does_not_tell_of_a_job(void **)
 	/* This host was given that record too, and has ended the job since. */
 	see("job=delete;job-phase=leaving;job-shared=1;job-command=vmtwin delete vm1;");
 	assert_false(is_shown("vmtwin delete vm1"));
+}
+
+static void the_hardware_is_that_of_the_host_with_the_vm(void **)
+{
+	see_both("hw=0 0 0 4096 4096 4096 1 1 1;", "vm-runs=1;hw=1 0 0 2048 2048 4096 1 1 1;");
+	assert_true(is_shown("\"memory_bytes\": 2147483648"));
+	assert_true(is_shown("restart of vm1: memory goes from 2.0 GiB to 4.0 GiB;"));
+	see_both("hw=0 0 0 4096 4096 4096 1 1 1;", "vm-runs=0;hw=1 0 0 2048 2048 4096 1 1 1;");
+	assert_false(is_shown("memory goes"));
+	see_both("hw=0 0 0 4096 4096 4096 1 1 1;", "member=no;hw=1 0 0 2048 2048 4096 1 1 1;");
+	assert_true(is_shown("\"memory_bytes\": 4294967296"));
+	see("");
+	assert_false(is_shown("hardware"));
 }
 
 static void a_full_host_offers_the_other_one(void **)
@@ -294,6 +313,7 @@ int main(void)
 	    cmocka_unit_test_setup(a_half_restored_vm_is_not_to_be_started, well),
 	    cmocka_unit_test_setup(a_job_that_has_stopped_the_vm_is_the_cause, well),
 	    cmocka_unit_test_setup(an_outdated_copy_does_not_tell_of_a_job, well),
+	    cmocka_unit_test_setup(the_hardware_is_that_of_the_host_with_the_vm, well),
 	    cmocka_unit_test_setup(a_full_host_offers_the_other_one, well),
 	    cmocka_unit_test_setup(a_dirty_image_has_a_way_out, well),
 	    cmocka_unit_test_setup(a_vm_may_run_past_the_cluster, well),
