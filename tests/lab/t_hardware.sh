@@ -11,7 +11,8 @@ primary=$(vm_host)
 second=$(other "$primary")
 image=$(quiet_on "$primary" virsh -q domblklist vm1 | awk '$1 == "vda" { print $2 }')
 size=$(quiet_on "$primary" qemu-img info -U --output=json "$image" | jq '."virtual-size"')
-check "memory, processors and the disk" both_have ".memory_bytes == 192 * 1048576 and .processors == 1 and .pending == [] and
+mib=$(quiet_on "$primary" virsh dominfo vm1 | awk '/^Max memory/ { print $3 / 1024 }')
+check "memory, processors and the disk" both_have ".memory_bytes == $mib * 1048576 and .processors == 1 and .pending == [] and
 	(.disks | length) == 1 and .disks[0].name == \"vda\" and .disks[0].size_bytes == $size and .disks[0].used_bytes > 0"
 check "as text" says 0 '^disk vda of vm1: [0-9.]+ .iB, takes [0-9.]+ .iB on each host$' on "$second" vmtwin status vm1
 
@@ -21,7 +22,7 @@ need "virsh changes the definition" on "$primary" virsh -q "setmaxmem vm1 256M -
 	setvcpus vm1 2 --config --maximum; setvcpus vm1 2 --config; attach-disk vm1 $vm_dir/more.raw vdb --cache none --config;
 	attach-disk vm1 '$vm_dir/a b.iso' hdc --type cdrom --config"
 check "the changes wait" both_have '[.pending[].what] == ["memory", "processors", "disk", "drive"] and .processors == 1 and .next_processors == 2'
-check "status names them" says 0 'restart of vm1: memory goes from 192.0 MiB to 256.0 MiB, processors go from 1 to 2, disk vdb is added.*vmtwin restart vm1' \
+check "status names them" says 0 "restart of vm1: memory goes from $mib.0 MiB to 256.0 MiB, processors go from 1 to 2, disk vdb is added.*vmtwin restart vm1" \
 	on "$second" vmtwin status
 
 pid=$(service_pid "$primary" libvirtd)
