@@ -36,6 +36,7 @@ const struct alarm_cause_names alarm_cause[ALARM_CAUSES] = {
     [ALARM_RESTART] = {"restart", "restarted"},
     [ALARM_VERIFIED] = {"verified", "verified"},
     [ALARM_RESTORED] = {"restored", "restored"},
+    [ALARM_JOB_ENDED] = {"job-ended", "a job has ended"},
 };
 
 static void touch(struct alarm_history *h, struct alarm_event *e)
@@ -172,7 +173,7 @@ bool alarm_is_of_site(enum alarm_cause cause)
 bool alarm_is_new(enum alarm_cause cause)
 {
 	return cause == ALARM_DOUBT || cause == ALARM_DIRTY || cause == ALARM_JOB ||
-	       cause == ALARM_SETTINGS;
+	       cause == ALARM_SETTINGS || cause == ALARM_JOB_ENDED;
 }
 
 uint64_t alarm_digest(const struct alarm_history *h, bool without_new)

@@ -43,6 +43,7 @@ static void tick(struct watch *w)
 	watch_observe(w);
 	watch_peer_follow(w);
 	watch_follow_backups(w);
+	watch_follow_jobs(w);
 	watch_follow_drives(w);
 	watch_follow_settings(w);
 	w->site.judges = w->peer.speaks &&

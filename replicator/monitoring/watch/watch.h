@@ -10,6 +10,7 @@
  * - post.c: deliveries and the heartbeat
  * - publish.c: state.json and events.json
  * - backups.c: backups and drills
+ * - jobs.c: the jobs that have ended
  * - settings.c: the files that both hosts share
  * - drives.c: the faults that mdraid and SMART report
  * - mounts.c: the space in /, /var and /boot
@@ -103,8 +104,9 @@ struct watch {
 	struct alarm_host_report report[2];
 	struct alarm_history history;
 	struct alarm_judge judge;
-	bool changed;  /* state.json has to be written again */
-	bool measured; /* the figures of this second are the regular ones */
+	bool changed;	       /* state.json has to be written again */
+	bool measured;	       /* the figures of this second are the regular ones */
+	uint64_t jobs_seen_ns; /* those that ended before this time have their events */
 	struct watch_observer observer;
 	struct watch_peer peer;
 	struct watch_backups backups;
@@ -144,6 +146,9 @@ bool watch_peer_lacks_new_causes(const struct watch *w);
  * host's newer outcomes (backups.c).
  */
 void watch_follow_backups(struct watch *w);
+
+/* Records an event for each job that has ended on this host (jobs.c). */
+void watch_follow_jobs(struct watch *w);
 
 /* Has the settings shared when that is due, and adds their conflicts to the report (settings.c). */
 void watch_follow_settings(struct watch *w);

@@ -53,7 +53,7 @@ never_restarted() { # VM
 # The history has more to say of it than that it was moved.
 is_told() { # VM
 	on host1 cat /var/lib/vmtwin/events.json | json_says --arg vm "$1" --argjson since "$(date -d "$scenario_began" +%s)" \
-		'any(.events[]; .unit == $vm and .raised >= $since and .cause != "move")'
+		'any(.events[]; .unit == $vm and .raised >= $since and .cause != "move" and .cause != "job-ended")'
 }
 # ends VMS [STATE]: these guests have lived through it. The site is in that state again (default: all_green), and nobody typed anything.
 ends() {
