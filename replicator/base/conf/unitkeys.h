@@ -73,7 +73,7 @@ VM_KEY("prefer", prefer, WORDS, NOW, .read = MODEL(read_prefer), .choices = {"no
        .names = VT_KEY_NAMES_HOST)
 VM_KEY("restarts", restarts, WORDS, NOW, VT_KEY_NUMBER(1, 1000), .preset = "2")
 VM_KEY("restart_window", restart_window, CIB_TIME, NOW, .read = MODEL(read_window), .preset = "24h")
-VM_KEY("start_after", conf.start_after, LIST, AT_START, .read = MODEL(check_start_after),
+VM_KEY("start_after", conf.start_after, LIST, NOW, .read = MODEL(check_start_after),
        .choices = {"none"}, .names = VT_KEY_NAMES_UNITS)
 VM_KEY("start_delay", start_delay_s, SECONDS, NOW, VT_KEY_NUMBER(0, 600), .preset = "0",
        .of_order = true)
