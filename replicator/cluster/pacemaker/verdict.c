@@ -450,6 +450,17 @@ static void judge_active(const struct question *q, struct vm_verdict *out)
 	}
 }
 
+/* The cluster begins no new start until those that are under way have ended. */
+static bool by_queue(const struct question *q, struct vm_cause *c)
+{
+	for (const struct pacemaker_resource *r = q->v->resource;
+	     r < q->v->resource + q->v->resources; r++)
+		if (r->kind == PACEMAKER_VM && strcmp(r->pending, "Starting") == 0)
+			return because(c, false, "", "it waits until the cluster has started %s",
+				       r->id);
+	return false;
+}
+
 void vm_judge(const struct pacemaker_state *v, const char *unit, const char *domain,
 	      struct vm_verdict *out)
 {
@@ -479,19 +490,24 @@ void vm_judge(const struct pacemaker_state *v, const char *unit, const char *dom
 	const struct question there = {.v = v, .r = q.r, .host = out->host};
 	bool own = find_cause(&q, &out->cause),
 	     found = own || by_company(&there, unit, &out->cause);
+	bool is_queued = false;
 	if (!found && copy.r && !copy.r->promoted && !find_cause(&copy, &out->cause) &&
 	    !by_standby(&copy, NULL, &out->cause)) {
 		because(&out->cause, false, VT_SHELL("vmtwin", "explain", unit),
 			"the cluster has not promoted the mirror on any host");
 		out->cause.wait = VM_WAIT_PROMOTION;
 	} else if (!found && !out->cause.text[0]) {
-		because(&out->cause, false, SHOW_ALL,
-			"no reason is known; the cluster will probably start it soon");
+		out->is_due = true;
+		is_queued = by_queue(&q, &out->cause);
+		if (!is_queued)
+			because(&out->cause, false, SHOW_ALL,
+				"no reason is known; the cluster will probably start it soon");
 	}
+	out->disabled = q.r->disabled;
 	/* After a live move, the resources that the VM needs may just be following it. */
 	out->kept_off = (own || (found && out->cause.wanted)) && v->coordinator &&
 			out->cause.wait == VM_WAIT_OTHER;
-	set_state(out, VT_VM_OFF, out->cause.wanted ? VT_ORANGE : VT_RED);
+	set_state(out, VT_VM_OFF, out->cause.wanted || is_queued ? VT_ORANGE : VT_RED);
 }
 
 bool vm_host_cause(const struct pacemaker_state *v, const char *unit,

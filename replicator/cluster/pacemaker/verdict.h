@@ -28,6 +28,8 @@ struct vm_verdict {
 	enum vt_vm_state state; /* Pacemaker knows of no pause: see status/conditions.h */
 	/* Why the VM is degraded; points into the state. NULL if it is not degraded. */
 	const char *degraded;
+	bool disabled; /* the VM is off, and its own resource is set to stay so */
+	bool is_due;   /* the VM is off, and nothing is known that would keep it so */
 	bool kept_off; /* the VM is off, and the cause keeps the cluster from starting it */
 	/* Red if the VM should run and does not; VT_UNKNOWN if that cannot be determined. */
 	enum vt_colour colour;

@@ -67,6 +67,7 @@ static enum exit_code show_status(const char *unit, bool json)
 {
 	static struct status_sample seen;
 	struct vt_fail fail = {};
+	seen.is_shown = true;
 	int rc = status_inspect_mirrors(&seen, unit, &fail);
 	if (rc < 0) {
 		vt_error(EX_DONE, "%s", fail.text);

@@ -170,6 +170,14 @@ static void add_cut_off(struct status_conditions *all, const struct status_unit 
 		add(all, "cut-off", h->text, "");
 }
 
+static void name_job(const struct status_unit *unit, const struct vt_job *job, struct vm_verdict *v)
+{
+	v->disabled = false;
+	vt_message(v->cause.text, sizeof v->cause.text, "the %s of %s is not finished",
+		   vt_jobs[job->kind].noun, unit->name);
+	vt_advice_keep(v->cause.command, sizeof v->cause.command, job->runs ? "" : job->command);
+}
+
 /* A job that keeps the VM off replaces the cause, since neither a start nor a cleanup helps. */
 static void blame_job(const struct status_unit *unit, struct vm_verdict *v)
 {
@@ -178,14 +186,23 @@ static void blame_job(const struct status_unit *unit, struct vm_verdict *v)
 	    vt_job_is_interrupted(job) && (v->state == VT_VM_OFF || v->state == VT_VM_UNKNOWN) &&
 	    (vt_job_has(job->kind, VT_JOB_OF_HOSTS) ||
 	     (v->kept_off && vt_gate_decide(VT_JOB_START, job->phase, false) == VT_GATE_REPLACES));
-	if (!has_stopped_it && !vt_phase_has(job->phase, VT_PHASE_BLOCKS_START))
-		return;
-	vt_message(v->cause.text, sizeof v->cause.text, "the %s of %s is not finished",
-		   vt_jobs[job->kind].noun, unit->name);
-	vt_advice_keep(v->cause.command, sizeof v->cause.command, job->runs ? "" : job->command);
+	if (has_stopped_it || vt_phase_has(job->phase, VT_PHASE_BLOCKS_START))
+		name_job(unit, job, v);
 }
 
-void status_judge_vm(struct status_unit *unit, const struct pacemaker_state *crm,
+/* A job has switched the VM off for a while, or has just given it back to the cluster. */
+static void blame_running_job(const struct status_unit *unit, struct vm_verdict *v)
+{
+	const struct vt_job *job = status_job_of(unit);
+	bool may_stop_vms = job->phase != VT_PHASE_NONE &&
+			    vt_gate_decide(VT_JOB_START, job->phase, false) == VT_GATE_REPLACES;
+	if (!job->runs || !(v->is_due || (v->disabled && may_stop_vms)))
+		return;
+	v->colour = VT_ORANGE;
+	name_job(unit, job, v);
+}
+
+void status_judge_vm(struct status_unit *unit, const struct pacemaker_state *crm, bool is_shown,
 		     struct vm_verdict *v, struct status_conditions *all)
 {
 	all->count = 0;
@@ -200,6 +217,8 @@ void status_judge_vm(struct status_unit *unit, const struct pacemaker_state *crm
 		wait = status_judge_missing(unit, crm, v);
 	if (v->cause.text[0] && wait == STATUS_WAIT_NONE)
 		blame_job(unit, v);
+	if (is_shown)
+		blame_running_job(unit, v);
 	bool stray = add_stray(all, unit, v);
 	if (v->cause.text[0] && !stray)
 		add_cluster(all, &v->cause, wait != STATUS_WAIT_NONE, unit->host[0].name);
@@ -215,6 +234,7 @@ void status_judge_vm(struct status_unit *unit, const struct pacemaker_state *crm
 							 all->item->name ==
 							     vt_condition_names[VT_NO_SPACE],
 						 .stray = stray,
+						 .stays_off = is_shown && v->disabled && !stray,
 						 .cause_unreported = cause_unreported,
 						 .wait = wait});
 }

@@ -9,8 +9,9 @@
 /*
  * Fills unit->vm and all from Pacemaker's verdict v, which it may change, and from the hosts'
  * reports. unit->vm then points into v and all. crm is NULL if Pacemaker does not answer.
+ * is_shown is that of struct status_sample.
  */
-void status_judge_vm(struct status_unit *unit, const struct pacemaker_state *crm,
+void status_judge_vm(struct status_unit *unit, const struct pacemaker_state *crm, bool is_shown,
 		     struct vm_verdict *v, struct status_conditions *all);
 
 #endif

@@ -117,6 +117,8 @@ static void add_vm(struct json_object *json, const struct status_unit *unit)
 	vt_json_text_or_null(to, "text", vm->text);
 	vt_json_text_or_null(to, "command", vm->command);
 	add_known(to, "stop_s", vm->stop_s);
+	if (vm->stays_off)
+		vt_json_bool(to, "stays_off", true);
 	if (vm->wait)
 		vt_json_text(to, "waits", waits[vm->wait]);
 	add_move(to, unit);

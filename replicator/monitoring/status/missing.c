@@ -91,27 +91,39 @@ static enum status_wait for_data(const struct status_host *own, const struct sta
  * Withdraws the advice to give up a host that answers. Pacemaker takes a host back some seconds
  * later than vmtwind does, and its state may be old.
  */
-static void spare_answering_host(const struct status_host *peer, struct vm_cause *c)
+static bool spare_answering_host(const struct status_host *h, char *text, size_t cap, char *command)
 {
-	bool answers = peer->state > VT_MIRROR_UNKNOWN;
-	if (!answers || strcmp(c->command, VT_SHELL("vmtwin", "lost", peer->name)) != 0)
-		return;
-	vt_message(c->text, sizeof c->text, "%s answers, but Pacemaker has not taken it back yet",
-		   peer->name);
-	c->command[0] = '\0';
+	bool answers = !h->gone && h->state > VT_MIRROR_UNKNOWN;
+	if (!answers || strcmp(command, VT_SHELL("vmtwin", "lost", h->name)) != 0)
+		return false;
+	vt_message(text, cap, "%s answers, but Pacemaker has not taken it back yet", h->name);
+	command[0] = '\0';
+	return true;
 }
 
-enum status_wait status_judge_missing(const struct status_unit *unit,
-				      const struct pacemaker_state *crm, struct vm_verdict *v)
+/* This host is one of them: just after its start, its own Pacemaker may still count it as lost. */
+static void spare_answering_hosts(struct status_unit *unit, struct vm_cause *c)
+{
+	for (const struct status_host *h = unit->host; h < unit->host + 2; h++) {
+		if (spare_answering_host(h, c->text, sizeof c->text, c->command))
+			c->wait = VM_WAIT_OTHER;
+		for (int i = 0; i < 2; i++) {
+			struct vt_ready *r = &unit->host[i].ready;
+			spare_answering_host(h, r->text, sizeof r->text, r->command);
+		}
+	}
+}
+
+enum status_wait status_judge_missing(struct status_unit *unit, const struct pacemaker_state *crm,
+				      struct vm_verdict *v)
 {
 	const struct status_host *own = &unit->host[0], *peer = &unit->host[1];
-	if (!peer->gone) {
-		spare_answering_host(peer, &v->cause);
-		return STATUS_WAIT_NONE;
-	}
-	if (v->state == VT_VM_RUNNING && crm->coordinator)
+	if (peer->gone && v->state == VT_VM_RUNNING && crm->coordinator)
 		/* Pacemaker sees a healthy VM, but the VM may not write. */
 		vm_cluster_waits(crm, &v->cause);
+	spare_answering_hosts(unit, &v->cause);
+	if (!peer->gone)
+		return STATUS_WAIT_NONE;
 	switch (v->cause.wait) {
 	case VM_WAIT_QUORUM:
 		return for_quorum(own, peer, &v->cause);

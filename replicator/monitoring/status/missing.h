@@ -13,8 +13,8 @@
  * Adds what vmtwind knows of the other host to the cause in Pacemaker's verdict v. Returns what the
  * VM waits for, or STATUS_WAIT_NONE. crm must not be NULL.
  */
-enum status_wait status_judge_missing(const struct status_unit *unit,
-				      const struct pacemaker_state *crm, struct vm_verdict *v);
+enum status_wait status_judge_missing(struct status_unit *unit, const struct pacemaker_state *crm,
+				      struct vm_verdict *v);
 /*
  * Returns true if the peer has been gone for less than 30 s, which is too early to advise giving it
  * up.

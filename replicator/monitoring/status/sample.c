@@ -98,7 +98,7 @@ void status_inspect_workers(struct status_sample *sample, const char *unit)
 
 /*
  * A host on which the unit does not run reports no readiness, but Pacemaker may know the reason.
- * While the VM does not run, the VM's own cause takes precedence.
+ * While the VM should run and does not, the VM's own cause takes precedence.
  */
 static void judge_stopped(const struct status_list *list, const struct pacemaker_state *crm,
 			  struct status_unit *unit)
@@ -106,7 +106,7 @@ static void judge_stopped(const struct status_list *list, const struct pacemaker
 	struct vm_cause cause;
 	for (struct status_host *h = unit->host; h < unit->host + 2; h++)
 		if ((h->state == VT_MIRROR_STOP || h->state == VT_MIRROR_UNKNOWN) && h->name[0] &&
-		    !h->text[0] && !unit->vm.text[0] &&
+		    !h->text[0] && (!unit->vm.text[0] || unit->vm.stays_off) &&
 		    vm_mirror_cause(crm, unit->name, h->name, &cause) &&
 		    cause.wait == VM_WAIT_OTHER) {
 			status_blame_version(list, &cause);
@@ -224,7 +224,7 @@ void status_inspect_vms(struct status_sample *sample, const struct pacemaker_sta
 		else if (!judge_alone(list, unit, &absent, v))
 			continue;
 		status_blame_version(list, &v->cause);
-		status_judge_vm(unit, crm, v, &sample->conditions[i]);
+		status_judge_vm(unit, crm, sample->is_shown, v, &sample->conditions[i]);
 		if (!crm)
 			continue;
 		unit->neighbours = count_neighbours(crm, unit);

@@ -11,7 +11,12 @@
 struct status_sample {
 	struct status_list list;
 	struct status_list reported; /* without the VMs' part */
-	uint64_t signature;	     /* of the pages; 0: they are not vmtwind's */
+	/*
+	 * Set by the caller if people read the result. Otherwise a job reads it, which needs the
+	 * cluster's reasons, and must not be given itself as one.
+	 */
+	bool is_shown;
+	uint64_t signature; /* of the pages; 0: they are not vmtwind's */
 	struct vt_kv page[VT_UNITS_MAX];
 	struct vm_verdict verdict[VT_UNITS_MAX];
 	struct status_conditions conditions[VT_UNITS_MAX];

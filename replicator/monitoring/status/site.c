@@ -104,31 +104,55 @@ static void consider(struct status_health *h, enum vt_colour colour, const char 
 		*h = (struct status_health){colour, host, text, command};
 }
 
+/* Describes a mirror that gives no reason of its own. */
+static const char *mirror_words(const struct status_host *host)
+{
+	if (host->colour == VT_UNKNOWN)
+		return "its state is not known";
+	if (host->state == VT_MIRROR_STOP)
+		return "the cluster has not started the unit's mirror there";
+	if (host->state == VT_MIRROR_WAIT)
+		return "the unit's mirror is not connected yet";
+	if (host->state == VT_MIRROR_ALONE)
+		return "the unit runs there without a mirror";
+	return "the unit's copies are not equal yet";
+}
+
+static void consider_mirror(struct status_health *h, const struct status_unit *unit,
+			    const struct status_host *host)
+{
+	const struct status_vm *vm = &unit->vm;
+	if (host->text[0] || host->ready.text[0])
+		consider(h, host->colour, host->name, host->text[0] ? host->text : host->ready.text,
+			 host->ready.command);
+	/* What keeps the VM off, such as a standby, has stopped the mirror too. */
+	else if (host->state == VT_MIRROR_STOP && vm->state == VT_VM_OFF && vm->text[0] &&
+		 !vm->stays_off)
+		consider(h, host->colour, status_vm_place(unit), vm->text, vm->command);
+	else
+		consider(h, host->colour, host->name, mirror_words(host), "");
+}
+
 struct status_health status_health_of(const struct status_unit *unit)
 {
-	static const char *const silent = "its state is not known";
 	const struct status_vm *vm = &unit->vm;
 	struct status_health h = {VT_GREEN, "", "", ""};
 	int first = unit->host[1].ready.state > unit->host[0].ready.state ||
 		    (unit->host[1].ready.state == unit->host[0].ready.state &&
 		     unit->host[1].ready.cause > unit->host[0].ready.cause);
-	bool runs = vm->state == VT_VM_RUNNING;
-	if ((!runs || vm->stray) && vm->colour != VT_UNKNOWN)
+	/* That a VM is off on purpose matters least: to start it cures no other trouble. */
+	bool vm_is_last = vm->state == VT_VM_RUNNING || vm->stays_off;
+	if ((!vm_is_last || vm->stray) && vm->colour != VT_UNKNOWN)
 		consider(&h, vm->colour, status_vm_place(unit),
 			 vm->text[0] ? vm->text : status_vm_word(unit), vm->command);
-	for (const struct status_host *host = unit->host; host < unit->host + 2; host++) {
-		const char *text =
-		    host->colour == VT_UNKNOWN ? silent : vt_mirror_names[host->state];
-		if (host->text[0] || host->ready.text[0])
-			text = host->text[0] ? host->text : host->ready.text;
-		consider(&h, host->colour, host->name, text, host->ready.command);
-	}
+	for (const struct status_host *host = unit->host; host < unit->host + 2; host++)
+		consider_mirror(&h, unit, host);
 	for (int i = 0; i < 2; i++) {
 		const struct status_host *host = &unit->host[i ^ first];
 		if (host->ready.state > VT_READY_YES && !status_repeats_other(unit, i ^ first))
 			consider(&h, VT_ORANGE, host->name, host->ready.text, host->ready.command);
 	}
-	if (runs)
+	if (vm_is_last)
 		consider(&h, vm->colour, status_vm_place(unit), vm->text, vm->command);
 	if (vm->wait) /* the missing host causes all the rest */
 		h = (struct status_health){h.colour, unit->host[0].name, vm->text, vm->command};

@@ -68,6 +68,7 @@ struct status_vm {
 	bool full;	       /* it is paused because its host has no space */
 	bool cause_unreported; /* it is degraded, and may be paused: its host does not report why */
 	bool stray;	       /* it runs, but the cluster has not started it and keeps it off */
+	bool stays_off;	       /* a person has switched it off, and no job is at it */
 	enum status_wait wait; /* then text and command are about that, and for this host */
 };
 

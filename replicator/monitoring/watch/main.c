@@ -89,6 +89,7 @@ int main(int argc, [[maybe_unused]] char **argv)
 				     .host = {w.observer.host[0], w.observer.host[1]},
 				     .list = &w.observer.sample.list,
 				     .random = vt_random_u64()};
+	w.observer.sample.is_shown = true;
 	w.report[0].started = time(NULL);
 	watch_history_load(&w);
 	for (;;) {

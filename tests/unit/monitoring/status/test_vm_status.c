@@ -16,6 +16,7 @@ static struct pacemaker_node *const host2 = &crm.node[1];
 static int well(void **)
 {
 	memset(&crm, 0, sizeof crm);
+	look.is_shown = true;
 	crm.coordinator = crm.quorate = true;
 	crm.node[crm.nodes++] = (struct pacemaker_node){.name = "host1", .online = true};
 	crm.node[crm.nodes++] = (struct pacemaker_node){.name = "host2", .online = true};
@@ -282,6 +283,84 @@ static void an_answering_host_is_not_given_up(void **)
 	assert_true(is_shown("host2 answers, but Pacemaker has not taken it back yet"));
 }
 
+static void this_host_is_never_given_up(void **)
+{
+	crm.node[0].online = false;
+	crm.node[0].unclean = true;
+	crm.resource[0].node[0] = '\0';
+	see("ready=no;ready-text=host1 does not answer;ready-command=vmtwin lost host1;");
+	assert_false(is_shown("vmtwin lost"));
+	assert_true(is_shown("host1 answers, but Pacemaker has not taken it back yet"));
+}
+
+static void add_mirror(void)
+{
+	crm.resource[crm.resources++] = (struct pacemaker_resource){.id = "vm1-mirror",
+								    .node = "host2",
+								    .kind = PACEMAKER_MIRROR,
+								    .promoted = true,
+								    .managed = true};
+}
+
+static void a_start_is_no_advice_against_a_lost_host(void **)
+{
+	add_mirror();
+	crm.resource[0].disabled = true;
+	crm.resource[0].node[0] = '\0';
+	see("");
+	assert_true(is_shown("\"stays_off\": true"));
+	assert_string_equal(status_health_of(unit).command, "vmtwin start vm1");
+	host2->online = false;
+	see("member=no;state=unknown;colour=unknown;");
+	assert_int_equal(status_health_of(unit).colour, VT_ORANGE);
+	assert_string_equal(status_health_of(unit).host, "host2");
+	assert_string_equal(status_health_of(unit).command, "");
+}
+
+static void a_stopped_mirror_has_a_reason(void **)
+{
+	add_mirror();
+	see_both("state=STOP;colour=red;", "");
+	assert_non_null(strstr(status_health_of(unit).text, "has not started the unit's mirror"));
+	crm.node[0].standby = host2->standby = true;
+	crm.resource[0].node[0] = '\0';
+	see_both("state=STOP;colour=red;", "state=STOP;colour=red;");
+	assert_string_equal(status_health_of(unit).command, "vmtwin unstandby host1 host2");
+	host2->standby = false;
+	crm.resource[0].disabled = true;
+	see_both("state=STOP;colour=red;", "");
+	assert_string_equal(status_health_of(unit).command, "vmtwin unstandby host1");
+}
+
+static void a_vm_that_a_job_starts_is_not_down(void **)
+{
+	add_mirror();
+	crm.resource[0].node[0] = '\0';
+	see("job=revert;job-phase=starting;job-host=host2;job-runs=1;");
+	assert_int_equal(status_health_of(unit).colour, VT_ORANGE);
+	assert_string_equal(unit->vm.text, "the revert of vm1 is not finished");
+	see("");
+	assert_int_equal(status_health_of(unit).colour, VT_RED);
+	crm.resource[0].disabled = true;
+	see("job=revert;job-phase=stopping;job-host=host2;job-runs=1;");
+	assert_false(is_shown("vmtwin start") || unit->vm.stays_off);
+	look.is_shown = false;
+	see("job=revert;job-phase=starting;job-host=host2;job-runs=1;");
+	assert_string_equal(unit->vm.command, "vmtwin start vm1");
+}
+
+static void a_vm_that_awaits_its_turn_is_not_down(void **)
+{
+	add_mirror();
+	crm.resource[0].node[0] = '\0';
+	crm.resource[crm.resources++] =
+	    (struct pacemaker_resource){.id = "dc", .kind = PACEMAKER_VM, .pending = "Starting"};
+	see("");
+	assert_int_equal(status_health_of(unit).colour, VT_ORANGE);
+	assert_string_equal(unit->vm.text, "it waits until the cluster has started dc");
+	assert_false(unit->vm.stays_off);
+}
+
 static void unstandby_needs_no_host(void **)
 {
 	see("ready=no;ready-text=in standby;ready-command=vmtwin unstandby host2;");
@@ -325,6 +404,11 @@ int main(void)
 	    cmocka_unit_test_setup(nothing_is_typed_on_a_dead_host, well),
 	    cmocka_unit_test_setup(a_takeover_starts_the_other_vms_too, well),
 	    cmocka_unit_test_setup(an_answering_host_is_not_given_up, well),
+	    cmocka_unit_test_setup(this_host_is_never_given_up, well),
+	    cmocka_unit_test_setup(a_start_is_no_advice_against_a_lost_host, well),
+	    cmocka_unit_test_setup(a_stopped_mirror_has_a_reason, well),
+	    cmocka_unit_test_setup(a_vm_that_a_job_starts_is_not_down, well),
+	    cmocka_unit_test_setup(a_vm_that_awaits_its_turn_is_not_down, well),
 	    cmocka_unit_test_setup(unstandby_needs_no_host, well),
 	    cmocka_unit_test_setup(the_table_fits_into_80_columns, well),
 	};
