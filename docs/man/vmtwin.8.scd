@@ -137,6 +137,9 @@ revert or restore that has begun to replace files.
 	VM down. Then it does what *adopt* and *vmtwin-config apply* do, and waits until both hosts are green. The guest has 20 minutes to shut down,
 	and is never ended by force. If libvirt on this host has no VM of that name, the command protects the other host's VM.
 
+	A VM that was off stays off until *start*, also after *adopt* or *create*. One that an interrupted *protect* has shut down is started again,
+	and so is a unit on DRBD.
+
 	If *adopt* would have to copy files, *protect* first checks that both hosts have room. It then copies them before the shutdown, while the VM
 	runs. If the VM writes to a copied disk, it switches to the copy. Such a disk is copied after the shutdown only if a live copy would lose
 	snapshots, checkpoints or encryption, or would take much more space.

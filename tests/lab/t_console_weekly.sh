@@ -54,6 +54,7 @@ protects() {
 	looks_well unprotected
 	need "protect" clicks "Protect: dc" "vmtwin protect dc"
 	need "it is stopped quickly" on host1 vmtwin set dc stop_tries=1 stop_interval=1
+	need "it is started" on host1 vmtwin start dc
 	need "vm1's page" page open vm1
 }
 

@@ -113,6 +113,7 @@ phase_create() {
 phase_protect() {
 	need "$vms VMs are defined" defined 1
 	measured "protect --all" job "$from" protect --all
+	measured "their first start" for_vms "$from" 1 'crm_resource --resource $vm --meta --delete-parameter target-role'
 	need "they boot" wait_for $limit_s have_booted "$vms"
 }
 
@@ -120,6 +121,7 @@ phase_one_more() {
 	vms=$((vms + 1))
 	need "one more VM is defined" defined $vms
 	measured "protect of one more" job "$from" protect "app$vms"
+	need "it is started" job "$from" start "app$vms"
 }
 
 trial_times() { sed -n 's/.* app[0-9]* info: a trial start has succeeded in \([0-9]*\) ms/\1/p' "$lab_dir/hosts/$to/log/vmtwind.out"; }

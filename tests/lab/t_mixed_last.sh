@@ -56,7 +56,7 @@ all_jobs() { # WHAT NUMBER DISK HOST-WITH-THE-PREVIOUS-RELEASE
 	check "$1: ... it is off" domain_is_off
 	need "$1: start" starts_by job host2 start vm1
 	need "$1: unprotect" unprotect "$4"
-	need "$1: protect" starts_by job host2 protect vm1
+	need "$1: protect" starts_by eval 'job host2 protect vm1 && job host2 start vm1'
 	need "$1: ... green" becomes_green
 }
 

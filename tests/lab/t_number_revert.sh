@@ -26,6 +26,7 @@ for name in "$number" "$(uuid_on host1 other)"; do
 	need "$name: a VM gets this name" plain_vm "$name"
 	uuid=$(uuid_named "$name")
 	need "$name: it is protected" job host1 protect "$name"
+	need "$name: it is started" job host1 start "$name"
 	need "$name: a snapshot" job host1 snapshot "$name"
 	check "$name: it is reverted" on host1 timeout 120 vmtwin revert "$name" --yes
 	check "$name: the other VM still runs" is_untouched running

@@ -82,7 +82,9 @@ before=$(originals)
 
 need "Win10 is protected" says 0 "is protected" on host2 timeout 400 vmtwin protect Win10
 need "an adoption that a power cut has ended" on host1 bash -c 'mkdir -p "$1/.vmtwin/srv/adopting.data" && ln "$1/srv.qcow2" "$1/.vmtwin/srv/adopting.data"' - "$images"
-need "srv is protected" says 0 "is protected" protect srv
+need "srv is protected, and says how to start it" says 0 "is off, as it was before. To start it: vmtwin start srv" protect srv
+check "no guest was booted" eval 'lacks "the VM is started" on host1 vmtwin log win10 && says 0 "shut off" on host1 virsh -q domstate srv'
+need "both are started" on host1 bash -c 'vmtwin start srv && vmtwin start win10'
 check "its disk has vmtwin's settings" has_chosen_io on host1 cat "$images/srv/srv.xml"
 check "commands take the VM's name" says 0 "win10" on host2 vmtwin status Win10
 

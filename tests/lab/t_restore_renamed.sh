@@ -23,6 +23,7 @@ need "vm1 is given back" job "$host" unprotect vm1
 need "... renamed" virsh_on "$host" domrename vm1 erp
 quiet_on "$to" virsh -q undefine vm1 --keep-nvram --keep-tpm
 need "... and protected as erp" job "$host" protect erp --directory "${vm_dir%/*}/erp"
+need "... and started" job "$host" start erp
 need "the old copy is deleted" job "$host" leftovers --delete "$to:$vm_dir" --yes
 
 need "erp has the same data" on "$host" dd if=/run/world/a.raw of="${vm_dir%/*}/erp/a.raw" conv=fsync bs=1M status=none

@@ -113,7 +113,7 @@ differences() {
 space_and_stall() {
 	type_step "a small file system" both "mkdir -p $small && mount -t tmpfs -o size=256M,mode=755 small $small" || exit 1
 	need "a VM on it" idle_vm_make vm3 "$small"
-	need "it is protected" type_line host1 "vmtwin protect vm3 && vmtwin set vm3 stop_tries=1 stop_interval=1 && vmtwin stop vm3"
+	need "it is protected" type_line host1 "vmtwin protect vm3 && vmtwin set vm3 stop_tries=1 stop_interval=1"
 	what=space began_ms=$(now_ms)
 	need "host2's runs full" host host2 "fallocate -l \$((\$(stat -f -c '%a * %S' $small) - 3000000)) $small/filler"
 	alarms 'space runs out \(host2\)' 'file system that has vm3'

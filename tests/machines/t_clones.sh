@@ -34,7 +34,7 @@ clones_make() {
 			libvirt_in_container \$host && script_prepare \$host && on \$host systemctl enable --now vmtwin-metrics.timer"
 }
 clone_protects() {
-	clone 'type_line host1 "apt-get install virtinst" && idle_vm_make vm1 /var/lib/libvirt/images && type_line host1 "vmtwin protect vm1"'
+	clone 'type_line host1 "apt-get install virtinst" && idle_vm_make vm1 /var/lib/libvirt/images && type_line host1 "vmtwin protect vm1 && vmtwin start vm1"'
 }
 clients() { on host3 corosync-qnetd-tool -l -c "$1" | grep -E 'Client address|Vote'; } # CLUSTER
 

@@ -54,6 +54,7 @@ protect_by_click() {
 	need "protect" dialog_runs "vmtwin protect --unit vm2 '$markup'"
 	check "none of it became an element" says 0 '^0$' page count img
 	need "it is stopped quickly" type_line host1 "vmtwin set vm2 stop_tries=1 stop_interval=1"
+	need "it is started" type_line host1 "vmtwin start vm2"
 	told_once "all of this was planned work"
 }
 

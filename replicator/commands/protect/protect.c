@@ -199,6 +199,26 @@ static void print_kept_copies(struct protect *p)
 		  p->outline.conf.store);
 }
 
+/* It may run on either host if the cluster has its mirror. */
+static bool runs_anywhere(struct protect *p)
+{
+	struct status_overview overview;
+	const struct status_unit *unit = job_overview(&overview, p->unit);
+	return runs(&p->job) ||
+	       (unit && (unit->host[0].vm_runs == 1 || unit->host[1].vm_runs == 1));
+}
+
+/* A VM that is off may be a template, which one boot would spoil. Other jobs decide themselves. */
+static void choose_state(struct protect *p, bool running)
+{
+	const struct job_record *earlier = &p->job.earlier;
+	if (p->job.kind != VT_JOB_PROTECT)
+		return;
+	bool shut_down_by_job = earlier->job.phase == VT_PROTECT_ADOPTING && earlier->starts;
+	p->job.record.starts = running || shut_down_by_job;
+	p->stays_off = !p->job.record.starts;
+}
+
 /* A restore has a record of its own. */
 static enum exit_code enter_phase(struct protect *p)
 {
@@ -224,13 +244,14 @@ static enum exit_code make_unit(struct protect *p)
 	if (ran && !p->dry_run &&
 	    (copy_ahead(p) != EX_DONE || job_may_stop_plain(job, job->subject) != EX_DONE))
 		return EX_FAILED;
+	choose_state(p, ran);
 	job->changed = !p->dry_run;
 	if (protect_start_networks(p) != EX_DONE)
 		return EX_FAILED;
 	if (p->dry_run) {
-		printf("  %s has all that the VM needs, and gets a copy\n"
-		       "  the cluster starts the VM%s\n",
-		       p->peer, ran ? ", after it has been shut down" : "");
+		printf("  %s has all that the VM needs, and gets a copy\n  %s%s\n", p->peer,
+		       p->stays_off ? "the VM stays off" : "the cluster starts the VM",
+		       ran ? ", after it has been shut down" : "");
 		return EX_DONE;
 	}
 	if (enter_phase(p) != EX_DONE || ask_peer(p, "create") != EX_DONE ||
@@ -242,6 +263,8 @@ static enum exit_code make_unit(struct protect *p)
 		0) {
 		job_print(job, "runs again as before, and is not protected");
 		p->left_off = false;
+		job->record.starts = false; /* if it is off next time, a person has wanted that */
+		enter_phase(p);
 	}
 	if (code != EX_DONE)
 		return code;
@@ -285,6 +308,7 @@ static enum exit_code complete_unit(struct protect *p)
 	if (there != EX_DONE && ask_peer(p, p->dry_run ? "try-create" : "create") != EX_DONE)
 		return EX_FAILED;
 	job_print(job, "is a unit already, and is given to the cluster");
+	choose_state(p, runs_anywhere(p));
 	job->changed = !p->dry_run;
 	if (p->dry_run)
 		return EX_DONE;
@@ -476,7 +500,7 @@ enum exit_code protect_one(struct protect *p)
 		print_kept_copies(p);
 	if (p->left_off)
 		job_print(&p->job, "is off, and stays off until the job is finished");
-	if_interrupted(p, "is run by the cluster, and its copy to the other host goes on");
+	if_interrupted(p, "belongs to the cluster, and its copy to the other host goes on");
 	if (code != EX_DONE || job_is_relayed())
 		return code;
 	if (p->dry_run) {
@@ -492,5 +516,8 @@ enum exit_code protect_one(struct protect *p)
 		return code;
 	job_print_bmc_only_note(p->unit);
 	job_print(&p->job, "is protected: both hosts are green");
+	if (p->job.kind == VT_JOB_PROTECT && p->stays_off)
+		job_print(&p->job, "is off, as it was before. To start it: %s",
+			  VT_SHELL("vmtwin", "start", p->unit));
 	return EX_DONE;
 }

@@ -70,7 +70,7 @@ static enum exit_code protect_vm(struct protect *p, const char *vm, const char *
 {
 	const char *peer = p->peer;
 	p->job.subject = vm;
-	p->job.changed = p->conf.drbd = p->had_it = p->left_off = false;
+	p->job.changed = p->conf.drbd = p->had_it = p->left_off = p->stays_off = false;
 	p->unit = unit;
 	enum exit_code code = protect_one(p);
 	p->job.unit = "";
@@ -133,8 +133,10 @@ static const char *result_of(const struct protect *p, enum exit_code code)
 	if (p->had_it)
 		return code == EX_DONE ? "was protected already"
 				       : "is a unit already, but is NOT green";
+	if (code == EX_DONE && p->dry_run)
+		return "can be protected";
 	if (code == EX_DONE)
-		return p->dry_run ? "can be protected" : "is protected";
+		return p->stays_off ? "is protected, and stays off" : "is protected";
 	if (p->left_off)
 		return "is NOT protected, and is off";
 	return p->job.changed ? "is NOT protected yet; its job is half done" : "is NOT protected";
@@ -227,12 +229,11 @@ const char protect_help[] =
     "Usage: vmtwin protect VM [--dry-run] [--to HOST] [--unit NAME] [--directory DIR]\n"
     "                         [--port N]\n"
     "       vmtwin protect --all [--dry-run] [--to HOST]\n\n"
-    "Checks both hosts, shuts the VM down, moves its images into a directory of their own, "
-    "has\n"
-    "the cluster start it, and waits until the other host has a copy. If a host lacks\n"
-    "something, it says so and changes nothing. It starts libvirt's networks that the VM uses\n"
-    "on both hosts. Block devices, and the images that a disk is based on, are copied first,\n"
-    "while the VM runs; the originals stay.\n\n"
+    "Checks both hosts, shuts the VM down, moves its images into a directory of their own,\n"
+    "has the cluster start it again, and waits until the other host has a copy. A VM that is\n"
+    "off stays off. If a host lacks something, it says so and changes nothing. It starts\n"
+    "libvirt's networks that the VM uses on both hosts. Block devices, and the images that a\n"
+    "disk is based on, are copied first, while the VM runs; the originals stay.\n\n"
     "  --all             every VM of this host, one after the other, and a summary\n"
     "  --dry-run         check and print the plan, change nothing\n"
     "  --to HOST         the other host, in a cluster of more than two\n"
