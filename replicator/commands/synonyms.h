@@ -17,6 +17,7 @@ static const struct vt_synonym command_synonyms[] = {
     {"migrate relocate failover switchover", "move"},
     {"config configure setmem setmaxmem setvcpus change-media", "set"},
     {"attach-disk", "add-disk"},
+    {"domrename mv", "rename"},
     {"resize blockresize", "grow-disk"},
     {"snap snapshot-create snapshot-create-as", "snapshot"},
     {"snapshots listsnapshot snapshot-list delsnapshot snapshot-delete rollback snapshot-revert",
@@ -26,7 +27,7 @@ static const struct vt_synonym command_synonyms[] = {
     {"maintenance drain evacuate", "standby"},
     {"upgrade", "update"},
     {"version", "--version"},
-    {"rm del remove undefine", NULL},
+    {"rm del remove undefine detach-disk unlink", NULL},
     {},
 };
 

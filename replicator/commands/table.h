@@ -69,7 +69,8 @@ COMMAND(rename, "rename", GROUP_VMS, "UNIT NAME", "",
 COMMAND(add_disk, "add-disk", GROUP_VMS, "UNIT SIZE", "",
 	"give a VM another disk", .root = true, .relayed = true)
 COMMAND(remove_disk, "remove-disk", GROUP_VMS, "UNIT DISK", "yes",
-	"take a disk out of a VM, and set its image aside", .root = true, .relayed = true)
+	"take a disk out of a VM, and set its image aside", .root = true, .relayed = true,
+	.dangerous = true)
 COMMAND(grow_disk, "grow-disk", GROUP_VMS, "UNIT DISK SIZE", "",
 	"make a disk larger", .root = true, .relayed = true,
 	.miscount = "name a unit, a disk and its new size, as in `vmtwin grow-disk vm1 vda 200G`")

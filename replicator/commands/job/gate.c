@@ -3,6 +3,7 @@
 
 #include <poll.h>
 
+#include "base/job/ended.h"
 #include "commands/job/needs.h"
 #include "commands/job/phase.h"
 
@@ -297,7 +298,7 @@ void gate_leave(struct job *job, enum exit_code code)
 {
 	if (job->passed) {
 		job_end_record(job, code);
-		vt_job_log(&job->record.job, job->unit, ending_of(job, code));
+		vt_job_log_end(&job->record.job, job->unit, ending_of(job, code));
 	}
 	gate_step_back(job);
 }

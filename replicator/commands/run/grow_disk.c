@@ -96,6 +96,7 @@ static enum exit_code grow_in(struct disks *d, const struct records *records,
 		return EX_FAILED;
 	job_print(job, "disk %s has grown from %s to %s. Now enlarge the partition in the guest",
 		  image.target, size, vt_size_text(after, (char[VT_SIZE_TEXT]){""}));
+	job->awaits_status = true;
 	room_warn(job, &d->job.conf, after - before);
 	return EX_DONE;
 }

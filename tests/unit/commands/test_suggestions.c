@@ -85,10 +85,10 @@ static void no_typo_leads_to_a_dangerous_command(void **)
 
 static void what_gives_something_up_is_dangerous(void **)
 {
-	static const char *const names[] = {"delete",	    "unprotect",    "revert",
-					    "restore",	    "shutdown",	    "lost",
-					    "release",	    "destroy",	    "force-start",
-					    "discard-fork", "force-primary"};
+	static const char *const names[] = {"delete",	    "unprotect",     "revert",
+					    "restore",	    "shutdown",	     "lost",
+					    "release",	    "destroy",	     "force-start",
+					    "discard-fork", "force-primary", "remove-disk"};
 	for (size_t i = 0; i < G_N_ELEMENTS(names); i++) {
 		const struct vt_command *cmd = named(names[i]);
 		assert_true(cmd && cmd->dangerous);
