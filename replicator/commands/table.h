@@ -65,7 +65,7 @@ COMMAND(edit, "edit", GROUP_VMS, "UNIT OPTION...", "dry-run",
 	"change a VM's definition with the options of virt-xml", .root = true, .relayed = true,
 	.miscount = "name a unit and options of virt-xml, as in `vmtwin edit vm1 -- --edit --boot hd`")
 COMMAND(rename, "rename", GROUP_VMS, "UNIT NAME", "",
-	"give a VM another name", .root = true)
+	"give a VM another name", .root = true, .relayed = true)
 COMMAND(add_disk, "add-disk", GROUP_VMS, "UNIT SIZE", "",
 	"give a VM another disk", .root = true, .relayed = true)
 COMMAND(remove_disk, "remove-disk", GROUP_VMS, "UNIT DISK", "yes",

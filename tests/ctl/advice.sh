@@ -510,6 +510,8 @@ advice_of_usage() {
 	advised commands/table.h 'vmtwin stop UNIT'
 	says "$vmtwin" grow-disk vm1
 	advised commands/table.h 'vmtwin grow-disk vm1 vda 200G' 1 # libvirt does not have this VM
+	says "$vmtwin" edit vm1
+	advised commands/table.h 'vmtwin edit vm1 -- --edit --boot hd' 1
 }
 
 # The lab's topics have these states, and a real corosync. Here no cluster acts, so a change is refused.

@@ -36,7 +36,7 @@ const struct vt_job_row vt_jobs[VT_JOB_KINDS] = {
     [VT_JOB_EDIT] = {"edit", "edit", NULL, "change of the definition",
 	VT_CLAIMS_UNIT, VT_AT_PRIMARY, ON_DEFINITION, VT_JOB_QUEUES},
     [VT_JOB_RENAME] = {"rename", "rename", NULL, "renaming",
-	VT_CLAIMS_UNIT, VT_AT_TERMINAL,
+	VT_CLAIMS_UNIT, VT_AT_PRIMARY_IF_ANY,
 	VT_NEEDS_PEER | VT_NEEDS_RELEASE | VT_NEEDS_NO_FORK | VT_NEEDS_NO_USERS | VT_NEEDS_RESTART,
 	OF_SETTINGS | VT_JOB_JOINS | VT_JOB_OF_HOSTS | VT_JOB_EXACT},
     [VT_JOB_ADD_DISK] = {"add-disk", "add-disk", NULL, "addition of a disk",
