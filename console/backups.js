@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 // Backups and drills. They say nothing about a failover, so they change no verdict.
-import { backUp, button, drill, restore, restoreAsNew } from "./actions.js";
+import { backUp, button, drill, drillBackup, restore, restoreAsNew } from "./actions.js";
 import { badge, card, h, prose } from "./dom.js";
 import { forgetResults, resultOf } from "./jobs.js";
 import { progressBar } from "./parts.js";
@@ -44,7 +44,8 @@ export function backupCell(unit) {
 		failed && h("p", {}, badge("orange", "Backup failed")),
 		doubt?.text && h("p", {}, badge("orange", "Hashes in doubt")),
 		trouble && h("p", {}, badge("orange", "Check the repository")),
-		last && (last.result === "failed" ? h("p", {}, badge("orange", "Drill failed")) : h("p.note", {}, `Drill: ${last.result}`)),
+		last?.result === "failed" && h("p", {}, badge("orange", "Drill failed")),
+		last && h("p.note.drill", {}, `Drill of ${last.source}: ${last.result}`),
 		busy.map(line => h("p.note", {}, line)));
 }
 
@@ -63,17 +64,17 @@ function pointList(unit) {
 		return h("p.note", {}, points ? "The repository has no backup of this VM." : "Asking the repository…");
 	const hidden = new Set(points.filter(point => point.frequent).slice(0, -FREQUENT_SHOWN));
 	return [
-		h("ul.rows.points", { "aria-label": "Backups" }, points.filter(point => !hidden.has(point)).reverse().map(point => pointRow(unit, point))),
+		h("ul.rows.items.points", { "aria-label": "Backups" }, points.filter(point => !hidden.has(point)).reverse().map(point => pointRow(unit, point, point === points.at(-1)))),
 		hidden.size > 0 && h("p.note", {}, prose(`\`vmtwin backup ${unit.unit} --list\` also shows the older frequent backups: ${hidden.size}.`)),
 	];
 }
 
-/** @param {Unit} unit @param {Point} point */
-function pointRow(unit, point) {
+/** @param {Unit} unit @param {Point} point @param {boolean} isNewest */
+function pointRow(unit, point, isNewest) {
 	const notes = [bytes(point.data_bytes), point.frequent && "frequent", !point.own && "of another pair of hosts"].filter(Boolean);
 	return h("li", {},
 		h("span", {}, date(point.time), h("span.note", {}, ` · ${notes.join(" · ")}`), point.doubtful && [" ", badge("orange", "Doubtful")]),
-		h("span.buttons", {}, button(restore(unit, point)), button(restoreAsNew(unit, point))));
+		h("span.buttons", {}, [drillBackup(unit, point, isNewest), restore(unit, point), restoreAsNew(unit, point)].map(button)));
 }
 
 /** @param {Outcome} failed */
@@ -141,7 +142,7 @@ export function drillCard(unit) {
 	return card("Last drill",
 		last ? [
 			h("p", {}, badge(...RESULTS[last.result ?? ""] ?? ["unknown", "Unproven"]), " ", prose(how)),
-			h("p.note", {}, `${date(last.time)} (${ago(last)}), from ${last.source}`),
+			h("dl", {}, h("dt", {}, "Source"), h("dd", {}, capital(last.source ?? "")), h("dt", {}, "Time"), h("dd", {}, `${date(last.time)} (${ago(last)})`)),
 			last.picture && picture(unit, last),
 		] : h("p.note", {}, "None is recorded. A drill shows whether the guest would boot."),
 		taskOf(unit, "drill"),

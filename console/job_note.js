@@ -2,14 +2,15 @@
 // A unit's job, as the hosts report it. It may have been begun anywhere, also by this page before it was reloaded.
 import { button } from "./actions.js";
 import { badge, h, prose } from "./dom.js";
+import { shellWords, withOptions } from "./words.js";
 
 /** @typedef {import("./actions.js").Action} Action */
 
 const ASKS_FIRST = ["revert", "restore", "delete"];
 
-/** The words after "vmtwin", or null if the command needs a shell's quoting. @param {string | null} command */
+/** The words after "vmtwin". @param {string | null} command */
 function argvOf(command) {
-	return command && !command.includes("'") ? command.split(" ").slice(1) : null;
+	return command ? shellWords(command)?.slice(1) : null;
 }
 
 /** @param {string} subject @param {UnitJob} job @returns {Action[]} */
@@ -23,7 +24,7 @@ function actionsOf(subject, job) {
 		...finish ? [{
 			label: "Finish", subject, grave,
 			text: `The job goes on where it was interrupted.${grave ? " The VM loses what it has written since." : ""}`,
-			argv: () => [...finish, ...grave ? ["--yes"] : []],
+			argv: () => withOptions(finish, grave ? ["--yes"] : []),
 		}] : [],
 		...undo ? [{ label: "Take back", subject, text: "What the job has begun is undone.", argv: () => undo }] : [],
 	];

@@ -9,7 +9,7 @@ const REFRESH_MS = 10000;
  * @property {string} title
  * @property {string[]} argv
  * @property {string} output
- * @property {"running" | "done" | "failed"} state
+ * @property {"running" | "done" | "unproven" | "failed"} state
  */
 
 /** Those that run, or whose end has not been looked at. @type {Set<Job>} */
@@ -42,15 +42,16 @@ function stream(job) {
 	return process;
 }
 
-/** @param {string} title @param {string[]} argv @param {import("./actions.js").Action} action */
-export function startJob(title, argv, { download: file, alsoDone }) {
+/** @param {string} title @param {string[]} argv @param {import("./actions.js").Action} action @param {() => void} [whenDone] */
+export function startJob(title, argv, { download: file, unproven }, whenDone) {
 	/** @type {Job} */
 	const job = { title, argv, output: "", state: "running" };
 	jobs.add(job);
 	(file ? download(job, file) : stream(job)).then(() => {
 		job.state = "done";
+		whenDone?.();
 	}, error => {
-		job.state = alsoDone && error.exit_status === alsoDone ? "done" : "failed";
+		job.state = unproven && error.exit_status === unproven ? "unproven" : "failed";
 		if (error.problem || !job.output)
 			job.output += error.message;
 	}).then(outdateOutputs);

@@ -3,8 +3,9 @@
 import { button, protect, standby, update } from "./actions.js";
 import { backupCell, backupHint, siteHasBackups } from "./backups.js";
 import { badge, card, h, prose } from "./dom.js";
+import { hardwareNote } from "./hardware.js";
 import { jobNote } from "./job_note.js";
-import { banner, causeOf, eventList, isHeld, liveNote, mirrorBadge, progressOf, staleBanner, verdictOf, vmWords } from "./parts.js";
+import { banner, causeOf, eventList, isHeld, liveNote, lostCard, mirrorBadge, progressOf, staleBanner, verdictOf, vmWords } from "./parts.js";
 import { byHost, isParked, primaryOf, site } from "./site.js";
 import { snapshotNote } from "./snapshot.js";
 import { bytes, duration, some } from "./words.js";
@@ -62,6 +63,9 @@ function siteBanner(state) {
 	const busy = active.filter(unit => unit.job && unit.vm.state === "off");
 	if (busy.length > 0)
 		return banner("orange", `${some(busy.length, "VM")} off for a job`, [`The job of ${names(busy)} is not finished.${rest}`]);
+	const due = active.filter(unit => unit.vm.state === "off" && !unit.vm.stays_off);
+	if (due.length > 0)
+		return banner("orange", `${some(due.length, "VM")} not started`, [`${names(due)} ${due.length === 1 ? "is" : "are"} off.${rest} `, ...causeOf(due[0])]);
 	const idle = state.hosts.filter(host => host.standby).map(host => ` ${host.host} is in standby.`).join("");
 	if (unsafe.length > 0)
 		return banner(unsafe.some(unit => unit.health.colour === "red" && !unit.planned) ? "red" : "orange", "Not safe",
@@ -168,7 +172,7 @@ function unitRow(unit, withBackups) {
 	const why = colour === "green" ? [takeoverWords(unit)] : isParked(unit) ? ["Both hosts have its data."] : causeOf(unit);
 	return h("tr", {},
 		h("th", { scope: "row" }, h("a", { id: `unit-${unit.unit}`, href: `#/${encodeURIComponent(unit.unit)}` }, unit.unit)),
-		h("td.vm", {}, vmWords(unit)),
+		h("td.vm", {}, h("p", {}, vmWords(unit)), hardwareNote(unit)),
 		byHost(unit.hosts).map(mirror => h("td.mirror", {}, h("span.narrow.note", { "aria-hidden": "true" }, mirror.host), mirrorBadge(mirror))),
 		h("td.verdict", {}, badge(colour, word)),
 		withBackups && backupCell(unit),
@@ -204,6 +208,7 @@ export function overview(state) {
 	return [
 		h("div.title", {}, h("h1", { id: "top", tabindex: -1 }, "Mirrored virtual machines"), liveNote()),
 		staleBanner() || siteBanner(state),
+		lostCard(state),
 		state.update && updateCard(state),
 		h("div.columns", {}, byHost(state.hosts).map(host => hostCard(host, state))),
 		state.units.length > 0 && unitTable(state),

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 // What the overview and a unit's page both show.
-import { badge, h, prose, sign } from "./dom.js";
+import { button, lost } from "./actions.js";
+import { badge, card, h, prose, sign } from "./dom.js";
 import { isParked, primaryOf, site, staleness } from "./site.js";
 import { bytes, capital, date, duration } from "./words.js";
 
@@ -18,7 +19,15 @@ export function staleBanner() {
 	}
 	return stale && banner("unknown", "Not known", prose(
 		`${stale.who} on this host has not answered${stale.age ? ` for ${duration(stale.age)}` : ""}, so what follows may be out of date. ` +
-		`If this page is still connected, run \`systemctl restart ${stale.who}\`.`));
+		`If this page is still connected, run \`systemctl restart ${stale.who}\`. Otherwise the host may have failed: look at the other host's console.`));
+}
+
+/** Old advice must not be followed. @param {State} state */
+export function lostCard(state) {
+	const action = site.admin && !staleness() && lost(state);
+	return action && card(`Is ${action.subject} off?`,
+		h("p", {}, `vmtwin cannot tell whether ${action.subject} is off or only cut off. If it is off, the VMs can go on without it.`),
+		h("div.buttons", {}, button(action)));
 }
 
 export function liveNote() {
@@ -61,7 +70,7 @@ export function verdictOf(unit) {
 		return { colour: unit.health.colour, word: "Not known" };
 	if (unit.copies < 2)
 		return { colour: unit.health.colour, word: unit.copies === 1 ? "One copy" : "No current copy" };
-	const changing = ["starting", "stopping", "paused"].includes(unit.vm.state ?? "");
+	const changing = ["starting", "stopping", "paused"].includes(unit.vm.state ?? "") || (unit.vm.state === "off" && !unit.vm.stays_off);
 	return { colour: unit.health.colour, word: changing ? capital(unit.vm.state ?? "") : "Not ready" };
 }
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 // What is changed seldom: where and when a VM starts, its disks, and its end.
-import { button } from "./actions.js";
+import { button, setChanged } from "./actions.js";
 import { card, h } from "./dom.js";
 import { outputOf } from "./jobs.js";
 import { byHost, site } from "./site.js";
@@ -8,8 +8,10 @@ import { byHost, site } from "./site.js";
 /** @typedef {import("./actions.js").Action} Action */
 /** @typedef {Record<string, string | undefined>} Settings */
 
-/** The keys of the unit's file, or null until they are read. @param {Unit} unit @returns {Settings | null} */
-function settingsOf(unit) {
+/** The keys of the unit's file, or null until they are read. Only root may do that. @param {Unit} unit @returns {Settings | null} */
+export function settingsOf(unit) {
+	if (!site.admin)
+		return null;
 	const lines = [...outputOf(["set", unit.unit], "").matchAll(/^(\w+) = (.*)$/gm)];
 	return lines.length > 0 ? Object.fromEntries(lines.map(([, key, value]) => [key, value])) : null;
 }
@@ -28,47 +30,24 @@ function prefer({ unit: subject, hosts, vm }, settings) {
 	};
 }
 
-/** Only what was edited, so that another person's change stays. @param {Settings} settings @param {Record<string, string>} wanted */
-function changes(settings, wanted) {
-	return Object.entries(wanted).filter(([key, value]) => value !== (settings[key] ?? "")).map(([key, value]) => `${key}=${value}`);
-}
-
-/** Keeps a typed word such as "-h" from being taken for an option. @param {string[]} words */
-function operands(...words) {
-	return words.some(word => word.startsWith("-")) ? ["--", ...words] : words;
+/** @param {Settings} settings */
+function earlierUnits({ start_after: units = "none" }) {
+	return units === "none" ? [] : [...new Set(units.split(/\s+/).filter(Boolean))];
 }
 
 /** @param {Unit} unit @param {Settings} settings @param {State} state @returns {Action} */
 function startOrder({ unit: subject }, settings, state) {
 	const others = state.units.map(({ unit }) => unit).filter(unit => unit !== subject);
+	const shown = { start_after: earlierUnits(settings).join(" "), start_delay: settings.start_delay ?? "" };
+	const names = [...new Set([...others, ...earlierUnits(settings)])];
 	return {
-		label: "Order of starts", subject, disabled: others.length === 0 && !settings.start_after,
-		text: `After a failover or a power failure, this VM is started after those that you name here. The others are: ${others.join(", ")}.`,
+		label: "Order of starts", subject, disabled: names.length === 0,
+		text: "After a failover or a power failure, this VM is started after those that you choose here.",
 		fields: [
-			{ label: "Start after these, separated by spaces", value: settings.start_after ?? "", optional: true },
-			{ label: "Seconds that they have to boot", value: settings.start_delay ?? "", optional: true },
+			{ label: "Start after", value: shown.start_after, optional: true, several: true, choices: names.map(name => [name, name]) },
+			{ label: "Seconds that they have to boot (start_delay)", value: shown.start_delay, optional: true },
 		],
-		argv: (units, delay) => ["set", subject, ...changes(settings, { start_after: units, start_delay: delay })],
-	};
-}
-
-/** @param {Unit} unit @returns {Action} */
-function addDisk({ unit: subject, vm }) {
-	return {
-		label: "Add a disk", subject, disabled: vm.state === "off",
-		text: "The running VM gets an empty disk, which is mirrored. It takes room on the hosts only as it fills.",
-		fields: [{ label: "Size, such as 500M, 100G or 2T", value: "" }],
-		argv: size => ["add-disk", ...operands(subject, size)],
-	};
-}
-
-/** @param {Unit} unit @returns {Action} */
-function growDisk({ unit: subject }) {
-	return {
-		label: "Enlarge a disk", subject,
-		text: "A size below the present one is refused. Afterwards enlarge the partition in the guest.",
-		fields: [{ label: "Disk, such as vda or sdb", value: "" }, { label: "New total size, such as 200G", value: "" }],
-		argv: (disk, size) => ["grow-disk", ...operands(subject, disk, size)],
+		argv: (units, delay) => setChanged(subject, shown, { start_after: units, start_delay: units ? delay : "" }),
 	};
 }
 
@@ -83,13 +62,15 @@ function deleteVm({ unit: subject }) {
 }
 
 /** @param {Settings} settings */
-function startWords({ start_after: units = "none", start_delay: delay }) {
-	if (units === "none" || units === "")
+function startWords(settings) {
+	const units = earlierUnits(settings);
+	const delay = settings.start_delay;
+	if (units.length === 0)
 		return "At once";
-	return `After ${units.split(/\s+/).join(", ")}${delay ? `, with a delay of ${delay}${/\d$/.test(delay) ? " s" : ""}` : ""}`;
+	return `After ${units.join(", ")}${delay ? `, with a delay of ${delay}${/\d$/.test(delay) ? " s" : ""}` : ""}`;
 }
 
-/** Only root may read the unit's file. @param {Unit} unit @param {State} state */
+/** @param {Unit} unit @param {State} state */
 export function settingsCard(unit, state) {
 	if (!site.admin)
 		return null;
@@ -100,5 +81,5 @@ export function settingsCard(unit, state) {
 			h("dt", {}, "Preferred host"), h("dd", {}, settings ? host.replace(/^none$/, "None") : "…"),
 			h("dt", {}, "Starts"), h("dd", {}, settings ? startWords(settings) : "…")),
 		h("div.buttons", {}, settings && [prefer(unit, settings), startOrder(unit, settings, state)].map(button)),
-		h("div.buttons", {}, [addDisk(unit), growDisk(unit), deleteVm(unit)].map(button)));
+		h("div.buttons", {}, [deleteVm(unit)].map(button)));
 }

@@ -36,7 +36,12 @@ export function primaryOf(unit) {
 
 /** Off on purpose, with nothing else wrong. @param {Unit} unit */
 export function isParked(unit) {
-	return !unit.job && unit.vm.state === "off" && unit.vm.colour === "orange" && unit.hosts.every(mirror => mirror.colour === "green");
+	return !unit.job && Boolean(unit.vm.stays_off) && unit.hosts.every(mirror => mirror.colour === "green");
+}
+
+/** What such a host has said last may still be shown. @param {string} name */
+export function isAway(name) {
+	return ["offline", "lost", "fencing", "fencing-failed"].includes(site.state?.hosts.find(({ host }) => host === name)?.state ?? "");
 }
 
 /** In the same order on both hosts. @template {{ host: string }} T @param {T[]} items */

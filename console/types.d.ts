@@ -83,6 +83,26 @@ interface Snapshot {
 	old: boolean;
 }
 
+interface Disk {
+	name: string;
+	next: "added" | "removed" | null;
+	size_bytes: number | null;
+	used_bytes: number;
+}
+
+type Drive = Pick<Disk, "name" | "next"> & { medium: string | null };
+
+interface Hardware {
+	memory_bytes: number;
+	next_memory_bytes: number;
+	processors: number;
+	next_processors: number;
+	disks: Disk[];
+	drives: Drive[];
+	unlisted: number;
+	pending: { what: string; text: string }[];
+}
+
 interface UnitJob {
 	state: "running" | "interrupted";
 	host: string | null;
@@ -96,9 +116,11 @@ interface Unit {
 	domain: string | null;
 	hosts: [Mirror, Mirror];
 	vm: Finding & {
-		state: string | null; conditions?: Advice[]; waits?: string; stop_s?: number; live?: boolean; live_text?: string; move?: Progress;
+		state: string | null; conditions?: Advice[]; stays_off?: boolean;
+		waits?: string; stop_s?: number; live?: boolean; live_text?: string; move?: Progress;
 	};
 	health: Finding;
+	hardware?: Hardware;
 	backups?: Backups;
 	snapshot?: Snapshot;
 	job?: UnitJob;
@@ -162,7 +184,7 @@ declare const cockpit: {
 	dbus(name: null, options: { bus: "internal" }): {
 		proxy(type: string, path: string): EventTarget & { Current?: string; wait(done: () => void): void };
 	};
-	location: { path: string[] };
+	location: { path: string[]; go(path: string[]): void };
 	manifests: Record<string, object>;
 	jump(path: string): void;
 	addEventListener(type: "locationchanged", listener: () => void): void;

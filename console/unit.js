@@ -1,12 +1,13 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 // One unit's page.
-import { button, decisions, drill, everyday } from "./actions.js";
+import { button, decisions, drill, everyday, mirrorActions } from "./actions.js";
 import { backupCard, drillCard } from "./backups.js";
 import { chart } from "./chart.js";
 import { card, h, prose } from "./dom.js";
+import { hardwareCard } from "./hardware.js";
 import { outputOf } from "./jobs.js";
-import { adviceWords, banner, causeOf, eventList, liveNote, mirrorBadge, progressOf, staleBanner, verdictOf, vmWords } from "./parts.js";
-import { settingsCard } from "./settings.js";
+import { adviceWords, banner, causeOf, eventList, liveNote, lostCard, mirrorBadge, progressOf, staleBanner, verdictOf, vmWords } from "./parts.js";
+import { settingsCard, settingsOf } from "./settings.js";
 import { byHost, primaryOf, site } from "./site.js";
 import { jobNote } from "./job_note.js";
 import { snapshotCard } from "./snapshot.js";
@@ -25,17 +26,19 @@ const NUMBERS = {
 function consoleLink(unit) {
 	const mirror = unit.hosts.find(candidate => candidate.host === unit.vm.host);
 	const path = `/machines#/vm?name=${encodeURIComponent(unit.domain ?? unit.unit)}&connection=system`;
-	if (!mirror || unit.vm.state === "off" || !cockpit.manifests.machines)
+	if (!mirror || unit.vm.state === "off")
 		return null;
+	if (!cockpit.manifests.machines)
+		return h("span.note", { id: "no-screen" }, prose("To see the VM's screen, install `cockpit-machines` on both hosts."));
 	if (mirror.local) {
 		return h("a", { id: "console", href: path, onclick: event => {
 			event.preventDefault();
 			cockpit.jump(path);
-		} }, "Open the VM's console");
+		} }, "Open the VM's screen");
 	}
 	const url = new URL(path, location.origin);
 	url.hostname = mirror.host;
-	return h("a", { id: "console", href: url.href, target: "_blank", rel: "noopener" }, `Open the VM's console on ${mirror.host}`);
+	return h("a", { id: "console", href: url.href, target: "_blank", rel: "noopener" }, `Open the VM's screen on ${mirror.host}`);
 }
 
 /** @param {Mirror} mirror */
@@ -55,7 +58,8 @@ function mirrorCard(unit) {
 	return card("Mirror", h("ul.rows", {}, byHost(unit.hosts).map(mirrorRow)), progressOf(unit),
 		h("dl", {},
 			h("dt", {}, "Mode"), h("dd", {}, (primaryOf(unit) ?? unit.hosts[0]).mode ?? "Not known"),
-			h("dt", {}, "Copies compared"), h("dd", {}, verified)));
+			h("dt", {}, "Copies compared"), h("dd", {}, verified)),
+		site.admin && h("div.buttons", {}, mirrorActions(unit).map(button), !unit.backups && button(drill(unit))));
 }
 
 /** @param {Unit} unit */
@@ -111,16 +115,16 @@ export function unitPage(state, name) {
 	if (!unit)
 		return [back, title, banner("unknown", "No such unit", ["This host has no unit of that name. The overview lists its units."])];
 	const { colour, word } = verdictOf(unit);
-	const decision = decisionCard(unit);
+	const decision = lostCard(state) || decisionCard(unit);
 	const further = (unit.vm.conditions ?? []).slice(1).flatMap(condition => [" Also: ", ...adviceWords(condition)]);
 	return [
 		back,
 		title,
 		staleBanner() || banner(colour, word, [`${vmWords(unit)}. `, ...causeOf(unit), ...further]),
 		h("div", {}, jobNote(unit)),
-		h("div.buttons", {}, everyday(unit).map(button), !unit.backups && button(drill(unit)), consoleLink(unit)),
+		h("div.buttons", {}, everyday(unit, settingsOf(unit)?.prefer).map(button), consoleLink(unit)),
 		h("div", { hidden: !decision }, decision),
-		h("div.columns", {}, mirrorCard(unit), chartCard(unit), snapshotCard(unit), settingsCard(unit, state),
+		h("div.columns", {}, hardwareCard(unit), snapshotCard(unit), mirrorCard(unit), chartCard(unit), settingsCard(unit, state),
 			backupCard(unit), drillCard(unit), failoverCard(unit),
 			card("Events", eventList(site.events.filter(event => event.unit === name).slice(0, EVENTS_SHOWN)))),
 		outputCard("Explanation", ["explain", name], unit),

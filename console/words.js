@@ -48,3 +48,30 @@ export function capital(text) {
 export function commandLine(argv) {
 	return argv.map(word => /^[\w@%+=:,./-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`).join(" ");
 }
+
+/** Splits a line as a shell does, but expands nothing. @param {string} line @returns {string[] | null} null if a quotation is not closed */
+export function shellWords(line) {
+	const part = /'([^']*)'|"((?:[^"\\]|\\.)*)"|\\(.)|([^\s'"\\])/g;
+	const word = new RegExp(`(?:${part.source})+`, "g");
+	if (line.replace(word, "").trim() !== "")
+		return null;
+	return (line.match(word) ?? []).map(text =>
+		text.replace(part, (_, single, double, escaped, plain) => single ?? double?.replace(/\\(["\\$`])/g, "$1") ?? escaped ?? plain));
+}
+
+/** Keeps a typed word such as "-h" from being taken for an option. @param {string[]} words */
+export function operands(...words) {
+	return words.some(word => word.startsWith("-")) ? ["--", ...words] : words;
+}
+
+/** Options must stand before "--". @param {string[]} argv @param {string[]} options */
+export function withOptions(argv, options) {
+	const end = argv.includes("--") ? argv.indexOf("--") : argv.length;
+	return [...argv.slice(0, end), ...options, ...argv.slice(end)];
+}
+
+/** Exactly, as the commands take it: "512M". @param {number} count of bytes */
+export function sizeWord(count) {
+	const power = [4, 3, 2].find(candidate => count % 1024 ** candidate === 0);
+	return power ? `${count / 1024 ** power}${"MGT"[power - 2]}` : `${Math.ceil(count / 1024 ** 2)}M`;
+}

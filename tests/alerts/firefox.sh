@@ -7,7 +7,7 @@ console_that_downloads() {
 	local page=/usr/share/cockpit/vmtwin
 	mkdir -p "$page" && cp console/*.{js,html,css} console/manifest.json "$page" && cp "$vmtwin" /usr/sbin/vmtwin || return 1
 	sed -i 's|</head>|<script type="module" src="click.js"></script>&|' "$page/index.html"
-	echo 'import { startJob } from "./jobs.js"; startJob("", ["support", "vm1", "--local", "--output", "-"], "vm1.tar.gz");' >"$page/click.js"
+	echo 'import { startJob } from "./jobs.js"; startJob("", ["support", "vm1", "--local", "--output", "-"], { download: "vm1.tar.gz" });' >"$page/click.js"
 }
 
 archive_is_saved() {

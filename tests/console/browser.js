@@ -63,17 +63,49 @@ async function look(name, width, colorScheme) {
 	await page.screenshot({ path: `${name}-${width}-${colorScheme}.png`, animations: "disabled" });
 }
 
+async function signIn(url, user, password, access) {
+	await newPage();
+	await page.goto(url);
+	await page.evaluate(([name, value]) => localStorage.setItem(`superuser:${name}`, value), [user, access]);
+	await page.fill("#login-user-input", user);
+	await page.fill("#login-password-input", password);
+	await page.click("#login-button");
+}
+
+async function result() {
+	await steps.sees("#result", "Done|Failed|Unproven");
+	return frame.locator("dialog").innerText();
+}
+
 const steps = {
-	// Administrative access is asked for in any case: Cockpit must be the one that refuses it.
-	async login(url, user, password) {
-		await newPage();
-		await page.goto(url);
-		await page.evaluate(name => localStorage.setItem(`superuser:${name}`, "any"), user);
-		await page.fill("#login-user-input", user);
-		await page.fill("#login-password-input", password);
-		await page.click("#login-button");
+	// Unless access is "none", administrative access is asked for in any case: Cockpit must be the one that refuses it.
+	async login(url, user, password, access = "any") {
+		await signIn(url, user, password, access);
 		await page.waitForSelector("iframe", { state: "attached" });
 		await enter(url);
+	},
+	async refused(url, user, password) {
+		await signIn(url, user, password, "any");
+		return page.locator("#login-error-message").filter({ hasText: /./ }).innerText();
+	},
+	async elevate(password) {
+		await page.getByRole("button", { name: "Limited access" }).first().click();
+		const question = page.getByRole("dialog");
+		await question.locator("input[type=password]").fill(password);
+		await question.getByRole("button", { name: "Authenticate" }).click();
+		await question.waitFor({ state: "hidden" });
+	},
+	// From now on, each text that the element has is kept, however briefly it is shown.
+	record: selector => frame.evaluate(wanted => {
+		window.recorder?.disconnect();
+		window.recorded = new Set();
+		window.recorder = new window.MutationObserver(() =>
+			document.querySelector(wanted)?.innerText.split("\n").forEach(line => window.recorded.add(line)));
+		window.recorder.observe(document.body, { subtree: true, childList: true, characterData: true });
+	}, selector),
+	recorded: () => frame.evaluate(() => [...window.recorded].join(" | ")),
+	async disconnected() {
+		await page.getByText("Disconnected").first().waitFor();
 	},
 	async visit(url) {
 		await newPage();
@@ -89,13 +121,25 @@ const steps = {
 	ask: label => frame.getByRole("button", { name: label, exact: true }).click(),
 	askByKey: label => press(frame.getByRole("button", { name: label, exact: true })),
 	choose: value => frame.locator(`dialog input[value="${value}"]`).check(),
+	unchoose: value => frame.locator(`dialog input[value="${value}"]`).uncheck(),
 	type: text => frame.locator("dialog input[type=text]").fill(text),
 	fill: (label, text) => frame.locator("dialog").getByLabel(label).fill(text),
 	async run() {
 		await press(frame.locator("#run"));
-		await steps.sees("#result", "Done|Failed");
-		return frame.locator("dialog").innerText();
+		return result();
 	},
+	// The second click goes to where Close has appeared, wherever the layout puts that.
+	async runByDoubleClick() {
+		await frame.locator("#run").click();
+		await frame.locator("#result").waitFor();
+		await frame.locator("#close").hover();
+		await page.mouse.down({ clickCount: 2 });
+		await page.mouse.up({ clickCount: 2 });
+		if (!await frame.locator("#result").isVisible())
+			throw new Error("the second click has closed the dialog");
+		return result();
+	},
+	value: label => frame.locator("dialog").getByLabel(label).inputValue(),
 	async download(path) {
 		const [file] = await Promise.all([page.waitForEvent("download"), steps.run()]);
 		await file.saveAs(path);

@@ -9,8 +9,10 @@
 # shellcheck source=SCRIPTDIR/lib/outcomes.sh
 . "$test_home/lib/outcomes.sh"
 
-newest() { quiet_on host1 vmtwin backup vm1 --list --json | jq -r ".points[-1] | $1"; } # JQ
-ask_newest() { page ask "$1: vm1, $(date -d "@$(newest .time)" '+%F %T')"; }           # BUTTON
+point() { quiet_on host1 vmtwin backup vm1 --list --json | jq -r ".points[$1] | $2"; } # INDEX JQ
+ask_point() { page ask "$2: vm1, $(date -d "@$(point "$1" .time)" '+%F %T')"; }        # INDEX BUTTON
+newest() { point -1 "$1"; }                                                            # JQ
+ask_newest() { ask_point -1 "$1"; }                                                    # BUTTON
 
 without_backups() {
 	check "one hint" says 0 '^1$' page count '#backup-hint'
@@ -48,15 +50,21 @@ frequent_ones() {
 
 drills() {
 	need "the guest gets an agent and a screen" gets_agent_and_screen
-	check "drill" clicks "Drill: vm1" "vmtwin drill vm1"
+	check "drill" clicks "Drill the mirror's copy: vm1" "vmtwin drill vm1"
 	check "the other host's picture" eval 'page sees .badge Booted && page shows "#screen"'
+	check "the overview says what was booted" eval 'page open "Mirrored virtual machines" && page sees td.backup "Drill of the copy on host.: booted" && page open vm1'
+	need "a backup with the agent" on "$(second)" vmtwin backup vm1
+	check "that backup is drilled" eval 'ask_newest Drill && dialog_runs "vmtwin drill vm1 --backup" "booted: the backup of"'
+	check "the page says so" page sees dd '^The backup of'
 	looks_well backups
+	check "an older one has no agent, and proves nothing" says 0 "Unproven vmtwin drill vm1 --point $(point 0 .name) " eval 'ask_point 0 Drill && page run && page close'
 }
 
 restores() {
+	need "a snapshot" eval 'on "$(vm_host)" vmtwin snapshot vm1 --no-freeze && page sees .card "It grows"'
 	need "restore asks" ask_newest Restore
 	check "... for the VM's name" says 0 '^1$' page count '#run:disabled'
-	check "... and says what is lost" page sees dialog 'no longer has what it has written since'
+	check "... and says what is lost" page sees dialog 'no longer has what it has written since. Its present snapshots go too'
 	page type vm1 >/dev/null
 	looks_well restore
 	check "restore" dialog_runs "vmtwin restore vm1 $(newest .name) --yes"

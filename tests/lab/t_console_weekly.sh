@@ -23,8 +23,10 @@ snapshots() {
 	page type vm1 >/dev/null
 	looks_well revert
 	reads=$(founds)
+	need "the page is watched" page record .banner
 	check "revert" dialog_runs "vmtwin revert vm1 --yes" "is as it was"
 	need "the guest is back" read_back $((reads + 1))
+	check "the page has not called the VM down" lacks 'Down|no reason' page recorded
 	need "revert asks again" eval 'page ask "Revert: vm1" && page type vm1'
 	need "the snapshot is four days old" on "$(vm_host)" bash -c 'date -d "4 days ago" +%s >"$1/vmtwin-snapshot/time"' - "$vm_dir"
 	check "the open dialog notices that it is another one" page sees dialog 'no longer the state'
@@ -38,13 +40,20 @@ snapshots() {
 
 disks() {
 	check "an option is no size" says 0 Failed eval 'page ask "Add a disk: vm1" && page type -h && page run && page close'
-	check "add a disk" eval 'page ask "Add a disk: vm1" && page type 100M && dialog_runs "vmtwin add-disk vm1 100M"'
-	need "enlarge asks" eval 'page ask "Enlarge a disk: vm1" && page fill Disk, vdb'
-	check "... for a size too" says 0 '^1$' page count '#run:disabled'
-	check "a smaller one is refused" says 0 'Failed.*would cut it off' eval 'page fill "New total" 20M && page run && page close'
-	need "enlarge asks again" eval 'page ask "Enlarge a disk: vm1" && page fill Disk, vdb && page fill "New total" 200M'
+	check "a double click adds one disk, and leaves the result on the screen" says 0 ' Done ' eval 'page ask "Add a disk: vm1" && page type 100M && page runByDoubleClick'
+	page close >/dev/null
+	check "the page has it, with its size and use" page sees li '^Disk vdb 100.0 MiB, takes [0-9.]+ .iB on each host'
+	need "enlarge asks" page ask "Enlarge: vm1, vdb"
+	check "... with the present size" says 0 '^100M$' page value "New total"
+	check "... for another one" says 0 '^1$' page count '#run:disabled'
+	check "a smaller one is refused" says 0 'Failed.*would cut it off' eval 'page fill "New total" 20M && page run'
+	check "the form is not lost" says 0 '^20M$' eval 'page press "#back-to-form" && page value "New total"'
+	check "... and takes an option that an error names" says 0 "^vmtwin grow-disk vm1 vdb 20M --an 'option here'$" \
+		eval 'page fill Further "--an \"option here\"" && page text "#command"'
+	need "it is corrected" eval 'page fill Further "" && page fill "New total" 200M'
 	looks_well grow-disk
 	check "enlarge" dialog_runs "vmtwin grow-disk vm1 vdb 200M" "to 200.0 MiB"
+	check "the page has the new size" page sees li '^Disk vdb 200.0 MiB'
 }
 
 protects() {
@@ -60,18 +69,22 @@ protects() {
 
 settings() {
 	local other
-	need "the order of starts asks" eval 'page ask "Order of starts: vm1" && page fill "Start after" dc && page fill Seconds 5'
+	need "the order of starts asks" page ask "Order of starts: vm1"
+	check "... and runs nothing without a change" says 0 '^1$' page count '#run:disabled'
+	need "... it offers the other VM" eval 'page choose dc && page fill Seconds 5'
 	looks_well start-order
-	check "... and is set" dialog_runs "vmtwin set vm1 start_after=dc start_delay=5"
+	check "... and is set, without a word of a standby" lacks standby dialog_runs "vmtwin set vm1 start_after=dc start_delay=5"
 	check "the page has it" page sees dd '^After dc, with a delay of 5 s$'
 	looks_well settings
-	check "it is taken back" eval 'page ask "Order of starts: vm1" && page fill "Start after" "" && page fill Seconds "" &&
+	check "it is taken back" eval 'page ask "Order of starts: vm1" && page unchoose dc &&
 		dialog_runs "vmtwin set vm1 start_after= start_delay=" && page sees dd "^At once$"'
 	other=$(second)
 	need "prefer asks" eval 'page ask "Prefer a host: vm1" && page choose $other'
 	looks_well prefer
 	check "... and is set" dialog_runs "vmtwin set vm1 prefer=$other"
 	check "the VM moves" eval 'page sees dd "^$other$" && page sees .banner "Running on $other"'
+	check "a move away from there changes the preference" eval 'page sees .headline "^Safe$" && clicks "Move: vm1" "vmtwin set vm1 prefer=$(other "$other")"'
+	check "... and moves the VM" page sees .banner "Running on $(other "$other")"
 }
 
 deletes() {

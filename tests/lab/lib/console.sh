@@ -16,8 +16,13 @@ port=${VT_PORT:-$((19000 + $(sed -n 's/^lab_net=//p' "$lab_dir/conf")))}
 
 leave() { [ -z "${cockpit_pid:-}" ] || { kill "$cockpit_pid" && wait "$cockpit_pid"; }; }
 trap leave EXIT
-visit() { # HOST [COMMAND...]
+serve_by() { # FUNCTION WORD...: sets console_url
 	leave
-	cockpit_serve "$lab_dir" "$port" "$@" || { fail "Cockpit starts" "$(cat "$lab_dir/cockpit.log")"; exit 1; }
-	need "the console of $1" page visit "http://host1:$port$cockpit_root/vmtwin"
+	"$1" "$lab_dir" "$port" "${@:2}" || { fail "Cockpit starts" "$(cat "$lab_dir/cockpit.log")"; exit 1; }
+	console_url=http://host1:$port$cockpit_root/vmtwin
+}
+serve_with_login() { serve_by cockpit_serve_with_login "$1"; } # HOST
+visit() { # HOST [COMMAND...]
+	serve_by cockpit_serve "$@"
+	need "the console of $1" page visit "$console_url"
 }
