@@ -85,7 +85,7 @@ reads=$(founds)
 need "its host loses the power at once" lab power-cut "$lab_name" "$host"
 host=$(other "$host")
 need "the other one takes over" read_back $((reads + 1)) 300
-check "the guest has its new size" says 0 '>307200</currentMemory>' live
+check "the guest has its new size" says 0 '>307200</memory>' live
 check "... its processors" says 0 '>2</vcpu>' live
 check "... and its CD" cd_is_whole
 need "both are green" becomes_green 200

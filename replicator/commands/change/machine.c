@@ -15,6 +15,7 @@
 #define PROCESSORS_MAX 4096
 #define BALLOON_MS 5000 /* without progress, after which the guest counts as not following */
 #define BALLOON_POLL_MS 100
+#define BALLOON_NEAR_KIB 1024
 
 struct machine {
 	struct disks d;
@@ -110,7 +111,7 @@ static bool await_balloon(virDomainPtr dom, uint64_t kib)
 	virDomainInfo info;
 	uint64_t last_kib = 0, end_ns = 0;
 	while (virDomainGetInfo(dom, &info) == 0) {
-		if (info.memory == kib)
+		if (MAX(info.memory, kib) - MIN(info.memory, kib) < BALLOON_NEAR_KIB)
 			return true;
 		if (info.memory != last_kib)
 			end_ns = vt_boottime_in_ms(BALLOON_MS);
