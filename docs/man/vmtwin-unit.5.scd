@@ -155,7 +155,7 @@ All other keys
 	on the host that has the VM is used. Default: auto.
 
 *port*
-	TCP port of the unit's data link and of its live moves, on both hosts, 1 to 65535. Each unit needs its own port. Default: 7790.
+	TCP port of the unit's data link, its live moves and *vmtwin screen*, on both hosts, 1 to 65535. Each unit needs its own port. Default: 7790.
 
 *timing*
 	fast: a takeover by *fence_vmtwin*(8) takes about a third of the time. It sets *lease_ms* to 8000, *link_timeout_ms* to
@@ -323,7 +323,7 @@ of *vmtwin-site.conf*(5), which describe the hosts, may be written in a unit fil
 	and moves of other VMs wait until the guest is off.
 
 	So set fewer tries for a guest that ignores the request: *stop_tries* = 24 gives it 2 minutes. *vmtwin shutdown* has a limit of its
-	own. If a VM is shutting down and you want to end it at once, run the *virsh destroy* command that *vmtwin log* _UNIT_ shows.
+	own. If a VM is shutting down and you want to end it at once, add *--now* to *vmtwin stop* or *vmtwin restart*.
 
 *on_guest_shutdown*
 	restart: a VM that was shut down from inside is started again, and that counts as a failure. stay_off: it stays off until you

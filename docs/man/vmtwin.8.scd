@@ -11,7 +11,8 @@ vmtwin - create and manage virtual machines that are mirrored between two hosts
 *vmtwin unprotect* _UNIT_ [--dry-run]++
 *vmtwin delete* _UNIT_ [--dry-run] [--yes]++
 *vmtwin start* _UNIT_++
-*vmtwin stop* | *restart* _UNIT_ [--force]++
+*vmtwin stop* | *restart* _UNIT_ [--now] [--force]++
+*vmtwin screen* _UNIT_ [--serial]++
 *vmtwin set* _UNIT_ [_KEY_=_VALUE_...] [--dry-run] [--restart]++
 *vmtwin edit* _UNIT_ [--dry-run] -- _OPTION_...++
 *vmtwin rename* _UNIT_ _NAME_++
@@ -176,6 +177,19 @@ revert or restore that has begun to replace files.
 
 	*--force*
 		Skip these checks. If another command refuses for these reasons, run *stop --force* before it.
+
+	*--now*
+		End the guest at once, without a shutdown. It loses what it has not written to its disks. Pacemaker counts no failure.
+		This also works while another job waits for the guest's shutdown. After *restart --now* that job goes on, and after
+		*stop --now* the VM stays off. A start or a live move that is under way ends first.
+
+*screen* _UNIT_
+	Offers the VM's screen, VNC or SPICE, at the socket /run/vmtwin/_UNIT_.screen, which only root can use. It prints the commands
+	that show the screen on your computer, and runs until you press Ctrl-C. Each connection goes to the host that has the VM at that
+	moment. A password in the VM's definition still applies. From the other host, the unit's data link must be up.
+
+	*--serial*
+		Open the VM's first console in this terminal instead, by *virsh console*. Ctrl-] leaves it.
 
 *set* _UNIT_ [_KEY_=_VALUE_...]
 	Changes keys of *vmtwin-unit*(5) in the unit's file on both hosts, and runs *vmtwin-config apply*. Comments in the file are kept.

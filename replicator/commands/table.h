@@ -52,10 +52,12 @@ COMMAND(verify, "verify", GROUP_INSPECT, "[UNIT]",
 #define GROUP_VMS "Running VMs"
 COMMAND(start, "start", GROUP_VMS, "UNIT", "",
 	"start a VM, and wait until it runs", .root = true)
-COMMAND(stop, "stop", GROUP_VMS, "UNIT", "force",
-	"shut a VM down, and keep it off", .root = true)
-COMMAND(restart, "restart", GROUP_VMS, "UNIT", "force",
-	"shut a VM down and start it again", .root = true, .relayed = true)
+COMMAND(stop, "stop", GROUP_VMS, "UNIT", "now force",
+	"shut a VM down, and keep it off; --now switches it off at once", .root = true)
+COMMAND(restart, "restart", GROUP_VMS, "UNIT", "now force",
+	"shut a VM down and start it again; --now resets it", .root = true, .relayed = true)
+COMMAND(screen, "screen", GROUP_VMS, "UNIT", "serial",
+	"reach a VM's screen or its serial console", .root = true)
 COMMAND(move, "move", GROUP_VMS, "UNIT [HOST]", "live restart cancel",
 	"move the VM to the other host, live if it can")
 COMMAND(set, "set", GROUP_VMS, "UNIT [SETTING...]", "dry-run restart",
@@ -186,6 +188,9 @@ COMMAND(leftovers_here, "leftovers-here", NULL, "STEP [TEXT]", "",
 	NULL, .root = true, .relayed = true)
 COMMAND(share, "share", NULL, "STEP", "",
 	NULL, .root = true, .relayed = true)
+/* For the errand "screen". */
+COMMAND(screen_here, "screen-here", NULL, "UNIT screen,serial [TICKET] [ADDRESS]", "",
+	NULL, .root = true)
 /* For vmtwin-ready. */
 COMMAND(finish, "finish", NULL, "UNIT", "",
 	NULL, .root = true)

@@ -524,9 +524,8 @@ advice_of_status_lines() {
 		said="  $said"
 		advised monitoring/status/spares.c "$form"
 	done
-	says_source monitoring/status/conditions.c 'virsh destroy %s'
-	said=${said//destroy vm1/destroy test}
-	advised monitoring/status/conditions.c 'virsh destroy %s'
+	says_source monitoring/status/conditions.c 'vmtwin restart %s --now'
+	advised monitoring/status/conditions.c 'vmtwin restart %s --now' 1
 	loses_h2
 	echo unit0.peer.member=no >>"$replay_dir/status"
 	says_source monitoring/status/missing.c 'vmtwin lost %s'

@@ -4,6 +4,7 @@
  * restart it.
  */
 #include <errno.h>
+#include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
@@ -18,7 +19,7 @@
 #include "vm/running/qemu_proc.h"
 #include "vm/unit/apparmor.h"
 #include "protocol/ipc/ask_worker.h"
-#include "cluster/pacemaker/tools.h"
+#include "cluster/pacemaker/ask.h"
 #include "ra/vm/definition/follow.h"
 #include "ra/vm/monitor/crash.h"
 #include "ra/vm/monitor/excuse.h"
@@ -74,6 +75,23 @@ static bool disable(const struct vm *vm)
 			"crm_resource can't disable %s (%d, see above): it is started again",
 			vm->domain, vm->run->instance, rc);
 	return rc == 0;
+}
+
+/*
+ * Returns true if Pacemaker is going to stop the VM anyway. It begins no stop while it waits for
+ * another guest, so after `vmtwin stop --now` a monitor may come first.
+ */
+static bool is_stop_due(const struct vm *vm)
+{
+	struct vt_fail ignored = {};
+	bool due = false;
+	guard_doing(vm->note, "asking whether the resource %s is disabled", vm->run->instance);
+	struct pacemaker_state *crm = pacemaker_ask(ocf_ms_left(vm->run, FOLLOW_SHARE), &ignored);
+	for (unsigned i = 0; crm && i < crm->resources; i++)
+		if (strcmp(crm->resource[i].id, vm->run->instance) == 0)
+			due = crm->resource[i].disabled && crm->resource[i].managed;
+	free(crm);
+	return due;
 }
 
 /*
@@ -224,8 +242,10 @@ static enum ocf_code inspect_domain(struct vm *vm)
 		kept = vm_crash_is_kept(vm, dom);
 	if (seen != VM_UNKNOWN && vm_is_active(seen))
 		vm_keep_unit(vm);
+	bool by_person = !run->probe && seen == VM_OFF && vm_was_ended_by_person(dom);
+	bool is_wanted_off = by_person && is_stop_due(vm);
 	if (!run->probe)
-		vm_mark_ended_by_person(vm, seen == VM_OFF && vm_was_ended_by_person(dom));
+		vm_mark_ended_by_person(vm, by_person && !is_wanted_off);
 	if (seen == VM_PAUSED && vt_moving_age_s(vm->unit) >= 0 && vm_is_stranded(dom))
 		seen = VM_BROKEN;
 	if (seen != VM_BROKEN && vm_is_active(seen))
@@ -260,6 +280,8 @@ static enum ocf_code inspect_domain(struct vm *vm)
 			return OCF_SUCCESS; /* no failure: Pacemaker stops it now */
 		if (seen == VM_OFF)
 			vm_memory_record(dom, vm_disks_here(vm));
+		if (is_wanted_off)
+			return OCF_SUCCESS; /* no failure: Pacemaker stops it soon */
 		vm_unit_log(vm,
 			    "the VM is %s; the cluster starts it again, unless its resource is "
 			    "disabled or not managed",

@@ -7,13 +7,12 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/socket.h>
-#include <sys/un.h>
 #include <unistd.h>
 
 #include "base/report/moving.h"
 #include "base/os/spawn.h"
 #include "base/text/shell.h"
+#include "vm/running/connect.h"
 #include "vm/running/arrival.h"
 #include "vm/files/file.h"
 #include "vm/definition/portable.h"
@@ -114,20 +113,6 @@ static int define(struct vm *vm, struct vt_fail *fail)
 	return 0;
 }
 
-/* Tries the daemons' sockets in the same order as libvirt's own clients. */
-static int connect_libvirt(struct vt_fail *fail)
-{
-	static const char *const daemons[] = {"virtqemud", "libvirt"};
-	struct sockaddr_un at = {.sun_family = AF_UNIX};
-	int fd = socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0);
-	for (size_t i = 0; fd >= 0 && i < sizeof daemons / sizeof daemons[0]; i++) {
-		snprintf(at.sun_path, sizeof at.sun_path, "/run/libvirt/%s-sock", daemons[i]);
-		if (connect(fd, (struct sockaddr *)&at, sizeof at) == 0)
-			return fd;
-	}
-	return vt_fail(fail, -EIO, "can't connect to %s: %s", at.sun_path, strerror(errno));
-}
-
 /* Returns a connection to libvirt, or a negative errno, and sends the outcome to the source. */
 static int prepare(struct arrival *a, struct link_tunnel *tunnel, struct vt_fail *fail)
 {
@@ -142,7 +127,7 @@ static int prepare(struct arrival *a, struct link_tunnel *tunnel, struct vt_fail
 		fd = define(a->vm, fail);
 	}
 	if (fd == 0)
-		fd = connect_libvirt(fail);
+		fd = vm_libvirt_socket(fail);
 	vt_kv_init(&answer);
 	vt_kv_add(&answer, "rc", "%d", fd < 0 ? fd : 0);
 	if (fd < 0 && a->prepared)

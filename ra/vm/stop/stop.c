@@ -12,7 +12,6 @@
 
 #include "base/os/mount.h"
 #include "base/report/stopping.h"
-#include "base/text/shell.h"
 #include "protocol/ipc/client.h"
 #include "vm/running/quiesce.h"
 #include "vm/running/qemu_proc.h"
@@ -259,9 +258,11 @@ static enum vm_seen end_domain(struct vm *vm, virDomainPtr dom, enum vm_seen see
 		vm_quiesce_clean_up(vm->unit, dom); /* a frozen guest cannot shut down */
 		vt_stop_set_left(shown, guest_ms_left(vm));
 		vm_unit_log(vm,
-			    "the cluster stops the VM: its guest has %ld s to shut down; to stop "
-			    "it at once: %s",
-			    guest_ms_left(vm) / 1000, VT_SHELL("virsh", "destroy", VM_DOMAIN(dom)));
+			    "the cluster stops the VM: its guest has %ld s to shut down; to end "
+			    "it at once: vmtwin restart %s --now, or to keep it off: vmtwin stop "
+			    "%s "
+			    "--now",
+			    guest_ms_left(vm) / 1000, vm->unit, vm->unit);
 		seen = vm_shut_down(vm, dom, &limits, what, fail);
 	}
 	if (seen == VM_UNKNOWN)

@@ -18,7 +18,7 @@
 
 #define NOT_OF_PAIR "only the unit's two hosts may ask for this"
 
-/* Only shows that this host answers. Release 0.5.0 asks before it configures moves or pauses. */
+/* Only shows that this host knows the errand. Release 0.5.0 asks about moves and pauses. */
 static enum exit_code affirm(struct errand_task *)
 {
 	return EX_DONE;
@@ -82,6 +82,9 @@ static const struct errand_row {
     {"keep-record", errand_keep_record, HOST, true},
     {"drop-record", errand_drop_record, HOST, true},
     {"stay-off", errand_stay_off, HOST, false},
+    {"can-switch-off", affirm, UNIT, false},
+    {"switch-off", errand_switch_off, UNIT, true},
+    {"screen", errand_open_screen, UNIT, true},
     {"last-job", errand_show_last_job, HOST, false},
     {"try-release", errand_try_release, UNIT, false},
     {"release", errand_release, UNIT, true},

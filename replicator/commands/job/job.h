@@ -276,6 +276,8 @@ void job_bar_end(struct job_bar *bar);
  * an exit code.
  */
 enum exit_code job_start_or_stop_vm(struct job *job, enum job_goal goal);
+/* Gives the cluster that order, and does not wait. Returns an exit code. */
+enum exit_code job_order_vm(struct job *job, enum job_goal goal);
 /* Returns true if the VM runs although the cluster keeps it off, as after `virsh start`. */
 bool job_vm_is_stray(struct job *job);
 /* Starts the VM that this job has stopped, unless `vmtwin stop` was typed meanwhile. */

@@ -29,7 +29,7 @@ bool job_vm_is_stray(struct job *job)
  * A VM that was started outside the cluster is taken over by the agent's start. A probe would make
  * Pacemaker stop it while it is disabled, and would make a start fail that is just being issued.
  */
-enum exit_code job_start_or_stop_vm(struct job *job, enum job_goal goal)
+enum exit_code job_order_vm(struct job *job, enum job_goal goal)
 {
 	const struct pacemaker_resource *vm = &job->vm;
 	struct vt_fail fail = {};
@@ -43,7 +43,12 @@ enum exit_code job_start_or_stop_vm(struct job *job, enum job_goal goal)
 		rc = pacemaker_enable(vm->id, goal == JOB_RUNS, &fail);
 	if (rc == 0 && stray && goal == JOB_OFF)
 		rc = pacemaker_probe(vm->id, &fail);
-	if (job_finish_cluster_change(job, rc, &fail) != EX_DONE)
+	return job_finish_cluster_change(job, rc, &fail);
+}
+
+enum exit_code job_start_or_stop_vm(struct job *job, enum job_goal goal)
+{
+	if (job_order_vm(job, goal) != EX_DONE)
 		return EX_FAILED;
 	return job_wait(job, job->unit, goal);
 }

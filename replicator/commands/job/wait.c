@@ -10,7 +10,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "base/text/domain.h"
+#include "base/text/shell.h"
 #include "commands/job/progress_line.h"
 #include "cluster/pacemaker/change.h"
 #include "commands/job/detached.h"
@@ -137,13 +137,12 @@ static void show_vm(struct course *c, const struct status_unit *unit)
 /* Pacemaker begins nothing new while it waits for a guest. */
 static void show_slow_guest(const struct job_waiting *w, const struct status_unit *unit)
 {
-	const char *uuid = unit->host[status_row_of_vm(unit)].vm_uuid;
 	if (w->unit[0] && !w->shared && strcmp(w->unit, unit->name) != 0)
 		printf("%s: the cluster first waits for the shutdown of %s\n", w->unit, unit->name);
 	printf("%s: its guest has not shut down yet, and has %ld s left for that. To end it at "
-	       "once, run on %s: %s\n",
-	       unit->name, unit->vm.stop_s, unit->vm.host,
-	       VT_SHELL("virsh", "destroy", vt_domain(uuid, unit->domain)));
+	       "once, run `%s` if the VM is to run again, or else `%s`\n",
+	       unit->name, unit->vm.stop_s, VT_SHELL("vmtwin", "restart", unit->name, "--now"),
+	       VT_SHELL("vmtwin", "stop", unit->name, "--now"));
 }
 
 /* A guest that still has time to shut down, or whose memory is being sent, counts as progress. */

@@ -10,6 +10,7 @@
 #include "commands/job/configure.h"
 #include "commands/job/gate.h"
 #include "commands/job/phase.h"
+#include "commands/run/at_once.h"
 #include "vm/files/tpm.h"
 
 #define STAY_OFF_MS 2000
@@ -26,29 +27,58 @@ static enum exit_code start(void *ctx)
 	return job_start_or_stop_vm(job, JOB_RUNS);
 }
 
-static enum exit_code stop(void *ctx)
+typedef enum exit_code stop_fn(struct job *job);
+
+static enum exit_code shut_down(struct job *job)
 {
-	struct job *job = ctx;
+	return job_start_or_stop_vm(job, JOB_OFF);
+}
+
+static enum exit_code stop_by(struct job *job, stop_fn *end_vm)
+{
 	if (job->primary[0])
 		errand_ask_into(ERRAND(job->primary, "stay-off", job->unit,
 				       .timeout_ms = STAY_OFF_MS),
 				job->output, JOB_OUTPUT_MAX);
 	job_set_interrupt_message("the cluster goes on stopping the VM");
-	return job_start_or_stop_vm(job, JOB_OFF);
+	return end_vm(job);
 }
 
-static enum exit_code restart(void *ctx)
+static enum exit_code stop(void *job)
 {
-	struct job *job = ctx;
+	return stop_by(job, shut_down);
+}
+
+static enum exit_code stop_now(void *job)
+{
+	if (at_once_check(job) != EX_DONE)
+		return EX_FAILED;
+	return stop_by(job, at_once_stop);
+}
+
+static enum exit_code restart_by(struct job *job, stop_fn *end_vm)
+{
 	if (gate_is_automatic() && !job->vm.disabled)
 		return EX_DONE; /* nobody waits for a restart that has not stopped the VM */
 	if (job_resumed_phase(job) != VT_RESTART_STARTING || job->vm.node[0]) {
 		job_phase(job, VT_RESTART_STOPPING);
-		if (job_start_or_stop_vm(job, JOB_OFF) != EX_DONE)
+		if (end_vm(job) != EX_DONE)
 			return EX_FAILED;
 	}
 	job_phase(job, VT_RESTART_STARTING);
 	return job_start_unless_stopped(job);
+}
+
+static enum exit_code restart(void *job)
+{
+	return restart_by(job, shut_down);
+}
+
+static enum exit_code restart_now(void *job)
+{
+	if (at_once_check(job) != EX_DONE)
+		return EX_FAILED;
+	return restart_by(job, at_once_stop);
 }
 
 static enum exit_code run(const struct vt_call *call, enum vt_job_kind kind,
@@ -97,12 +127,16 @@ enum exit_code take_over_command(const struct vt_call *call)
 
 enum exit_code stop_command(const struct vt_call *call)
 {
-	return run(call, VT_JOB_STOP, stop);
+	return run(call, VT_JOB_STOP, vt_given(call, "now") ? stop_now : stop);
 }
 
 enum exit_code restart_command(const struct vt_call *call)
 {
-	return run(call, VT_JOB_RESTART, restart);
+	enum exit_code code;
+	bool now = vt_given(call, "now");
+	if (now && !gate_is_automatic() && at_once_end_wait(call, &code))
+		return code;
+	return run(call, VT_JOB_RESTART, now ? restart_now : restart);
 }
 
 #define EXIT_CODES                                                                               \
@@ -116,12 +150,16 @@ const char start_help[] =
     "cluster, as by virsh start, is taken over and keeps running.\n" EXIT_CODES;
 const char take_over_help[] = "vmtwin-ready runs this: take-over UNIT\n";
 const char stop_help[] =
-    "Usage: vmtwin stop UNIT [--force]\n\n"
+    "Usage: vmtwin stop UNIT [--now] [--force]\n\n"
     "Has the cluster shut the VM down, and waits until it is off. It stays off until you\n"
     "start it. Its files are still mirrored.\n\n"
+    "  --now     switch it off at once, like pulling its plug, also during a shutdown. The guest\n"
+    "            loses what it has not written to its disks\n"
     "  --force   also if that loses data which only QEMU has, because a file was deleted, or if\n"
     "            libvirt does not answer, so that the guest cannot be shut down\n" EXIT_CODES;
 const char restart_help[] =
-    "Usage: vmtwin restart UNIT [--force]\n\n"
+    "Usage: vmtwin restart UNIT [--now] [--force]\n\n"
     "Shuts the VM down, starts it again, and waits until it runs.\n\n"
+    "  --now     reset it: switch it off at once, and start it. The guest loses what it has not\n"
+    "            written to its disks. A job that waits for its shutdown then goes on\n"
     "  --force   also if the VM would not start again, or if the stop loses data\n" EXIT_CODES;

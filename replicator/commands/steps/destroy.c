@@ -21,7 +21,7 @@ enum exit_code destroy_command(const struct vt_call *call)
 	if (!keep)
 		return vt_error(EX_BAD_USAGE,
 				"this single step removes the unit from this host, and neither "
-				"switches a VM off nor deletes it; for those, see `vmtwin --help`. "
+				"switches a VM off (stop --now) nor deletes it (delete). "
 				"To go on, add --keep-data, which means that the VM's files are "
 				"moved back to its directory");
 	if (destroy_unit(&j, unit, &fail) < 0)

@@ -31,9 +31,8 @@ static void describe(struct status_condition *c, enum vt_condition which, const 
 			   domain, c->host, detail);
 		break;
 	case VT_CRASHED:
-		vt_message(c->text, sizeof c->text,
-			   "domain %s is %s; to give that up, run `%s` on %s", domain, detail,
-			   VT_SHELL("virsh", "destroy", vt_domain(uuid, domain)), c->host);
+		vt_message(c->text, sizeof c->text, "domain %s is %s; to give that up, run `%s`",
+			   domain, detail, VT_SHELL("vmtwin", "restart", unit->name, "--now"));
 		break;
 	case VT_UNSAVED:
 		vt_message(c->text, sizeof c->text,

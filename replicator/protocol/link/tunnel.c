@@ -109,6 +109,18 @@ static int listen_all(const struct link_tunnel_config *c, struct pollfd listener
 	return count;
 }
 
+/* A move and a screen share the port. Each listens only until its other end has come. */
+static int listen_in_turn(const struct link_tunnel_config *c, struct pollfd listener[WMSG_RINGS],
+			  uint64_t end_ns)
+{
+	int count = listen_all(c, listener);
+	while (count == -EADDRINUSE && vt_boottime_ns() < end_ns) {
+		poll(NULL, 0, AGAIN_MS);
+		count = listen_all(c, listener);
+	}
+	return count;
+}
+
 static int accept_once(struct pollfd *listener, int count, uint64_t end_ns)
 {
 	if (poll(listener, (nfds_t)count, vt_ms_until(end_ns)) < 1)
@@ -281,7 +293,7 @@ int link_tunnel_open(struct link_tunnel *t, const struct link_tunnel_config *c, 
 	struct pollfd listener[WMSG_RINGS] = {{.fd = -1}};
 	int count = 0;
 	if (c->listens)
-		count = listen_all(c, listener);
+		count = listen_in_turn(c, listener, end_ns);
 	if (count < 0)
 		return vt_fail(fail, count, "can't listen at %s, port %u: %s", c->self, c->port,
 			       strerror(-count));
@@ -297,10 +309,10 @@ int link_tunnel_open(struct link_tunnel *t, const struct link_tunnel_config *c, 
 		return vt_fail(fail, rc, "the move is over");
 	if (rc < 0)
 		return vt_fail(fail, rc,
-			       "no connection from %s to %s, TCP port %u, for the VM's memory: %s; "
+			       "no connection from %s to %s, TCP port %u, for %s: %s; "
 			       "a firewall must allow that port in both directions",
 			       c->listens ? c->peer : c->self, c->listens ? c->self : c->peer,
-			       c->port, strerror(-rc));
+			       c->port, c->purpose ? c->purpose : "the VM's memory", strerror(-rc));
 	return 0;
 }
 

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * An encrypted connection for one live move: TLS as on the data link, with a key for that move
- * alone. Its ends may first exchange key/value sets, and then it carries a connection of libvirt or
- * QEMU. The functions block.
+ * An encrypted connection for one live move, or to a VM's screen: TLS as on the data link, with a
+ * key for that use alone. Its ends may first exchange key/value sets, and then it carries a
+ * connection of libvirt or QEMU. The functions block.
  */
 #ifndef VMTWIN_PROTOCOL_LINK_TUNNEL_H
 #define VMTWIN_PROTOCOL_LINK_TUNNEL_H
@@ -14,7 +14,7 @@
 
 struct link_tunnel_config {
 	const char *authkey;	 /* corosync's file */
-	const char *id;		 /* of the move: 16 hexadecimal digits */
+	const char *id;		 /* of this use: 16 hexadecimal digits */
 	const char *self, *peer; /* addresses in numbers */
 	/*
 	 * This host's addresses on other rings, each after a space, or NULL. A listener uses them
@@ -24,6 +24,7 @@ struct link_tunnel_config {
 	const char *others;
 	uint16_t port;
 	bool listens;
+	const char *purpose; /* for messages; NULL: "the VM's memory" */
 	/* Called once a second while waiting for the other end; false cancels. May be NULL. */
 	bool (*is_wanted)(const void *ctx);
 	const void *ctx;

@@ -271,6 +271,20 @@ bool def_has_same_devices(const struct def_vm *a, const struct def_vm *b)
 	return true;
 }
 
+static void take_screens(struct def_vm *def)
+{
+	def->has_console = vt_xml_has(vt_xml_child(def->devices, "console"), "type", "pty");
+	for (const xmlNode *n = vt_xml_child(def->devices, "graphics"); n; n = n->next) {
+		if (!vt_xml_is(n, "graphics"))
+			continue;
+		if (vt_xml_has(n, "type", "vnc") || vt_xml_has(n, "type", "spice")) {
+			def->screen.type = attr(def, n, "type");
+			return;
+		}
+		def->screen.index++;
+	}
+}
+
 /* ---- the whole ------------------------------------------------------------------------------- */
 
 /*
@@ -303,6 +317,7 @@ struct def_vm def_of(xmlNode *domain)
 	take_cpu(&def, vt_xml_child(domain, "cpu"));
 	take_memory(&def);
 	take_processors(&def);
+	take_screens(&def);
 	take_disks(&def, def.devices, &def.disks);
 	if (domain)
 		def_take_needs(&def);

@@ -163,6 +163,11 @@ struct def_vm {
 		bool state_is_directory;
 	} tpm;
 	bool has_agent, agent_connected; /* the channel of the guest agent */
+	struct {
+		const char *type; /* of the first one that a viewer can show: vnc, spice, or NULL */
+		unsigned index;	  /* among the <graphics> */
+	} screen;
+	bool has_console; /* its first console is a terminal, which `virsh console` can open */
 	bool has_hostdev, has_filesystem, has_shmem;
 	struct def_disk *disks;
 	struct def_secret *secrets; /* one entry for each use */

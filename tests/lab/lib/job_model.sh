@@ -34,7 +34,8 @@ all_phases() { # prints JOB:PHASE
 # Sets words. It fails for a job that it does not know, and leaves them empty for one that a lab cannot run.
 words_of() { # JOB
 	case $1 in
-	start | stop | restart | move | tune-disks | repair-disks | snapshot | protect | unprotect) words=("$1" vm1) ;;
+	stop | restart) words=("$1" vm1) && { ((writes % 2)) || words+=(--now); } ;;
+	start | move | tune-disks | repair-disks | snapshot | protect | unprotect) words=("$1" vm1) ;;
 	move-by-restart) words=(move vm1 --restart) ;;
 	set) words=(set vm1 "restarts=$((writes % 7 + 2))") ;;
 	set-machine) words=(set vm1 "memory=$((writes % 9 + 24))M") ;;

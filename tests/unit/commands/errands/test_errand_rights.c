@@ -84,7 +84,7 @@ static bool is_begun(uint32_t sender, const char *words)
 	return is_refused(sender, "begin", words, "cannot be started");
 }
 
-#define PATH_BYTES (sizeof unit_dir + 16)
+#define PATH_BYTES (sizeof unit_dir + 32)
 
 static void add_unit(char path[PATH_BYTES], const char *name, const char *hosts)
 {
@@ -116,6 +116,20 @@ static void a_job_is_begun_only_for_the_pair_and_from_the_list(void **)
 		    is_refused(2, "room", "no path", "not known") &&
 		    !is_refused(2, "room", "/tmp/no/such/store", "") &&
 		    is_refused(2, "follow", "1 0", "not known");
+	unlink(path);
+	assert_true(third);
+	assert_true(peer);
+}
+
+static void only_the_pair_ends_a_vm_or_sees_its_screen(void **)
+{
+	char path[PATH_BYTES];
+	add_unit(path, "no-such-unit", "a b");
+	bool third = is_refused(3, "switch-off", "", "two hosts") &&
+		     is_refused(3, "screen", "screen", "two hosts");
+	bool peer = is_refused(2, "screen", "", "cannot do this") &&
+		    is_refused(2, "screen", "screen\n0123456789abcdef", "cannot do this") &&
+		    is_refused(2, "begin", "screen-here\nno-such-unit\nserial", "cannot do this");
 	unlink(path);
 	assert_true(third);
 	assert_true(peer);
@@ -183,6 +197,7 @@ int main(void)
 	    cmocka_unit_test(only_the_pair_and_only_the_list),
 	    cmocka_unit_test(a_job_is_begun_only_for_the_pair_and_from_the_list),
 	    cmocka_unit_test(a_job_is_begun_only_for_the_hosts_of_its_unit),
+	    cmocka_unit_test(only_the_pair_ends_a_vm_or_sees_its_screen),
 	    cmocka_unit_test(setup_is_answered_only_for_the_sites_hosts),
 	};
 	int failed = 1;

@@ -203,9 +203,32 @@ static void the_window_needs_no_privilege(void **)
 	close(fd);
 }
 
+static void two_listeners_take_turns_on_one_port(void **)
+{
+	static const char *const ids[] = {ID, "fedcba9876543210"};
+	struct link_tunnel t;
+	pid_t pid[2];
+	for (int i = 0; i < 2; i++) {
+		pid[i] = fork();
+		if (pid[i] == 0) /* whichever gets the port first, its other end comes */
+			_exit(open_end(&t, true, ids[i], LIMIT_MS) < 0);
+	}
+	pid_t connector = fork();
+	int rc = open_end(&t, false, ids[connector == 0], LIMIT_MS), status = -1;
+	link_tunnel_close(&t);
+	if (connector == 0)
+		_exit(rc < 0);
+	assert_int_equal(rc, 0);
+	for (int i = 0; i < 3; i++) {
+		waitpid(i < 2 ? pid[i] : connector, &status, 0);
+		assert_int_equal(status, 0);
+	}
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
+	    cmocka_unit_test(two_listeners_take_turns_on_one_port),
 	    cmocka_unit_test(only_its_own_move_gets_through_and_all_of_it),
 	    cmocka_unit_test(the_other_host_may_come_on_another_ring),
 	    cmocka_unit_test(neither_end_waits_for_a_move_that_is_over),

@@ -108,6 +108,21 @@ static void secrets_of_lower_layers(void **)
 	has_secrets(&def, "disk vda: password a;disk vda: key for /b;");
 }
 
+static void the_screen_is_the_first_that_a_viewer_can_show(void **)
+{
+	DEF_AUTO struct def_vm usual = sample("virt-manager");
+	DEF_AUTO struct def_vm headless = def_read(
+	    "<domain><devices><graphics type='egl-headless'/><video/><graphics type='vnc'/>"
+	    "<graphics type='spice'/><console type='file'/><console "
+	    "type='pty'/></devices></domain>");
+	DEF_AUTO struct def_vm none = def_read("<domain/>");
+	assert_string_equal(usual.screen.type, "spice");
+	assert_true(usual.screen.index == 0 && usual.has_console);
+	assert_string_equal(headless.screen.type, "vnc");
+	assert_true(headless.screen.index == 1 && !headless.has_console);
+	assert_false(none.screen.type || none.has_console);
+}
+
 static void other_texts_are_empty(void **)
 {
 	static const char *const texts[] = {NULL, "", "<domain",
@@ -126,6 +141,7 @@ int main(void)
 	    cmocka_unit_test(of_virt_v2v),
 	    cmocka_unit_test(which_disks_the_guest_writes),
 	    cmocka_unit_test(secrets_of_lower_layers),
+	    cmocka_unit_test(the_screen_is_the_first_that_a_viewer_can_show),
 	    cmocka_unit_test(other_texts_are_empty),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
