@@ -11,6 +11,7 @@ import { snapshotNote } from "./snapshot.js";
 import { bytes, duration, some } from "./words.js";
 
 const EVENTS_SHOWN = 6;
+const UNFENCED = ["lost", "fencing", "fencing-failed"];
 const WORST_FIRST = ["red", "orange", "unknown", "green"];
 /** @type {Record<string, [Colour, string] | undefined>} */
 const HOST_STATES = {
@@ -115,7 +116,7 @@ function hostCard(host, state) {
 		h("div.title", {}, h("h2", {}, host.host, host.local && h("span.note", {}, " this host")), hostBadge(host, state),
 			state.units.length > 0 && button(standby(host))),
 		h("dl", {},
-			h("dt", {}, "Runs"), h("dd", {}, state.hosts[0].pacemaker ? some(running.length, "mirrored VM") : "Not known"),
+			h("dt", {}, "Runs"), h("dd", {}, state.hosts[0].pacemaker && !UNFENCED.includes(host.state) ? some(running.length, "mirrored VM") : "Not known"),
 			h("dt", {}, "Free space"), h("dd", {}, short ? badge("orange", space) : space),
 			host.disk && [h("dt", {}, "Disk"), h("dd", {}, badge("orange", "Sick"), " ",
 				prose(host.disk.command ? `${host.disk.text}; run \`${host.disk.command}\`` : host.disk.text))],

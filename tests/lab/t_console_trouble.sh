@@ -21,9 +21,9 @@ waits_for_its_turn() {
 	need "both VMs are stopped" eval 'on host1 timeout 200 vmtwin stop vm1 && on host1 timeout 200 vmtwin stop app'
 	need "the page has that" page sees .headline '^No VM runs$'
 	need "the page is watched" page record .banner
-	need "both are started" eval 'on host1 timeout 200 vmtwin start app && on host1 timeout 200 vmtwin start vm1'
-	check "vm1 has waited" on "$dead" grep -q 'since app has just been started' /var/log/vmtwin/vm1.log
+	need "both are started at once" on host1 timeout 200 pcs resource enable app vm1
 	need "the page has them running" page sees .headline '^Safe$'
+	check "vm1 has waited" on "$dead" grep -q 'since app has just been started' /var/log/vmtwin/vm1.log
 	check "it has called no VM down meanwhile" lacks 'down|no reason' page recorded
 	need "the order is taken back" on host1 timeout 100 vmtwin set vm1 start_after= start_delay=
 }
@@ -34,6 +34,7 @@ other_host_is_lost() {
 	lab fence-mode "$lab_name" fail
 	need "$dead loses its power, and so does its BMC" dies "$dead"
 	check "the page says that the fencing has failed" page sees .banner "fencing of $dead has failed"
+	check "it does not claim that nothing runs there" page sees "[aria-label=$dead]" 'RunsNot known'
 	check "it does not advise starting app" lacks 'vmtwin start' page text main
 	looks_well fencing-failed
 	check "vm1's page has the decision" eval 'page open vm1 && page sees h2 "Is $dead off"'

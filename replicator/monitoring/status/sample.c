@@ -9,6 +9,7 @@
 #define XXH_INLINE_ALL
 #include <xxhash.h>
 
+#include "base/os/clock.h"
 #include "base/report/state.h"
 #include "base/text/text.h"
 #include "vm/running/qemu_proc.h"
@@ -207,6 +208,21 @@ static bool judge_alone(const struct status_list *list, const struct status_unit
 	return true;
 }
 
+/* A poll may fall between the order to start a VM and the moment when Pacemaker begins with it. */
+static void give_time_to_start(long grace_ms, uint64_t *end_ns, struct vm_verdict *v)
+{
+	if (!v->is_due || v->colour != VT_RED) {
+		*end_ns = 0;
+		return;
+	}
+	if (!*end_ns)
+		*end_ns = vt_boottime_in_ms(grace_ms);
+	if (vt_boottime_ns() >= *end_ns)
+		return;
+	v->colour = VT_ORANGE;
+	v->cause = (struct vm_cause){.text = "the cluster is about to start it"};
+}
+
 void status_inspect_vms(struct status_sample *sample, const struct pacemaker_state *crm)
 {
 	struct status_list *list = &sample->list;
@@ -223,6 +239,7 @@ void status_inspect_vms(struct status_sample *sample, const struct pacemaker_sta
 			vm_judge(crm, unit->name, unit->domain, v);
 		else if (!judge_alone(list, unit, &absent, v))
 			continue;
+		give_time_to_start(sample->start_grace_ms, &sample->grace_end_ns[i], v);
 		status_blame_version(list, &v->cause);
 		status_judge_vm(unit, crm, sample->is_shown, v, &sample->conditions[i]);
 		if (!crm)

@@ -16,7 +16,10 @@ struct status_sample {
 	 * cluster's reasons, and must not be given itself as one.
 	 */
 	bool is_shown;
-	uint64_t signature; /* of the pages; 0: they are not vmtwind's */
+	/* Set by a caller that polls: for so long a VM is not down while its start is only due. */
+	long start_grace_ms;
+	uint64_t grace_end_ns[VT_UNITS_MAX]; /* 0: that VM's start is not due */
+	uint64_t signature;		     /* of the pages; 0: they are not vmtwind's */
 	struct vt_kv page[VT_UNITS_MAX];
 	struct vm_verdict verdict[VT_UNITS_MAX];
 	struct status_conditions conditions[VT_UNITS_MAX];

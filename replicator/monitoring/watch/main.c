@@ -15,6 +15,7 @@
 #include "base/report/site_down.h"
 #include "base/os/spawn.h"
 
+#define START_GRACE_MS 10000
 #define TICK_MS 1000
 #define DELIVERY_POLL_MS 10
 /*
@@ -90,6 +91,7 @@ int main(int argc, [[maybe_unused]] char **argv)
 				     .list = &w.observer.sample.list,
 				     .random = vt_random_u64()};
 	w.observer.sample.is_shown = true;
+	w.observer.sample.start_grace_ms = START_GRACE_MS;
 	w.report[0].started = time(NULL);
 	watch_history_load(&w);
 	for (;;) {

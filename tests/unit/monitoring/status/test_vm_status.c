@@ -17,6 +17,7 @@ static int well(void **)
 {
 	memset(&crm, 0, sizeof crm);
 	look.is_shown = true;
+	look.start_grace_ms = look.grace_end_ns[0] = 0;
 	crm.coordinator = crm.quorate = true;
 	crm.node[crm.nodes++] = (struct pacemaker_node){.name = "host1", .online = true};
 	crm.node[crm.nodes++] = (struct pacemaker_node){.name = "host2", .online = true};
@@ -349,6 +350,18 @@ static void a_vm_that_a_job_starts_is_not_down(void **)
 	assert_string_equal(unit->vm.command, "vmtwin start vm1");
 }
 
+static void a_start_that_is_due_gets_some_time(void **)
+{
+	add_mirror();
+	crm.resource[0].node[0] = '\0';
+	look.start_grace_ms = 60000;
+	see("");
+	assert_int_equal(status_health_of(unit).colour, VT_ORANGE);
+	look.grace_end_ns[0] = 1;
+	see("");
+	assert_int_equal(status_health_of(unit).colour, VT_RED);
+}
+
 static void a_vm_that_awaits_its_turn_is_not_down(void **)
 {
 	add_mirror();
@@ -408,6 +421,7 @@ int main(void)
 	    cmocka_unit_test_setup(a_start_is_no_advice_against_a_lost_host, well),
 	    cmocka_unit_test_setup(a_stopped_mirror_has_a_reason, well),
 	    cmocka_unit_test_setup(a_vm_that_a_job_starts_is_not_down, well),
+	    cmocka_unit_test_setup(a_start_that_is_due_gets_some_time, well),
 	    cmocka_unit_test_setup(a_vm_that_awaits_its_turn_is_not_down, well),
 	    cmocka_unit_test_setup(unstandby_needs_no_host, well),
 	    cmocka_unit_test_setup(the_table_fits_into_80_columns, well),
