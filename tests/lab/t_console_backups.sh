@@ -77,7 +77,7 @@ troubles() {
 	on_both bash -c 'umask 077 && echo "patience_s = 20" >/etc/vmtwin/alert.conf'
 	configure "borg = $nas/gone" "alarm_after_s = 10" "skip = vm1-restored"
 	need "a backup fails" denies on host1 vmtwin backup vm1
-	need "a scheduled drill fails" eval 'drills_are_scheduled && gets_agent_and_screen && drill_fails'
+	need "a scheduled drill fails" eval 'drills_are_scheduled && drill_fails'
 	check "both are alarms, beside a VM that is safe" eval 'page sees .events "Alarmvm1 has had no good backup" &&
 		page sees .events "Alarmvm1 has not booted" && page sees .headline "^Safe$"'
 	looks_well backups-failed

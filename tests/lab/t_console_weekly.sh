@@ -98,8 +98,21 @@ deletes() {
 	check "no error in the page" page unharmed
 }
 
+events() {
+	local host job
+	need "a standby" eval 'on host1 timeout 200 vmtwin standby "$(second)" && on host1 timeout 200 vmtwin unstandby host1 host2'
+	for host in host1 host2; do
+		for job in "snapshot vm1" "revert vm1" "protect dc" "delete dc" "standby host."; do
+			check "$host has an event of $job" wait_for 30 on "$host" grep -q "The job .vmtwin $job. is done" /var/lib/vmtwin/events.json
+		done
+	done
+	check "and of one that was refused" on host1 grep -q 'vmtwin grow-disk vm1 vdb 20M. has failed' /var/lib/vmtwin/events.json
+	check "the page shows them" eval 'page open "$overview" && page sees .events "NoteThe job vmtwin delete dc is done"'
+	looks_well events
+}
+
 need "vmtwin-watch" watch_begins
 browser_start
 visit "$(second)"
 need "vm1's page" page open vm1
-for part in ${VT_PARTS:-snapshots disks protects settings deletes}; do "$part"; done
+for part in ${VT_PARTS:-snapshots disks protects settings deletes events}; do "$part"; done
