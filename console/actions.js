@@ -67,7 +67,7 @@ export function protect(vm, host) {
 	return {
 		label: "Protect",
 		subject: vm,
-		text: `The VM is shut down on ${host.host}, its images are moved into a directory of their own, and the cluster starts it again. ` +
+		text: `The VM's images on ${host.host} are moved into a directory of their own. If it runs, it is shut down for that, and the cluster starts it again. ` +
 			"Then it is copied to the other host. If a host lacks something, nothing is changed.",
 		fields: [{ label: "Name of its unit (--unit)", value: suggested }],
 		// The command derives the same name, and adds a number if it is taken.
@@ -108,17 +108,20 @@ function move(unit, preferred) {
 	const primary = primaryOf(unit);
 	const spare = spareOf(unit);
 	const why = vm.live_text ? `, because ${vm.live_text}` : "";
-	const action = { label: "Move", subject, disabled: vm.state === "off" || !primary || isAway(spare) };
-	const text = vm.live
-		? `The VM moves to ${spare}, and its guest keeps running. If that fails, it stays where it is.`
-		: `The guest is shut down, and started on ${spare}${why}. This is refused if ${spare} could not run it.`;
+	const action = { label: "Move", subject, disabled: !primary || isAway(spare) };
+	const off = vm.state === "off";
+	let text = `The guest is shut down, and started on ${spare}${why}. This is refused if ${spare} could not run it.`;
+	if (off)
+		text = `The VM stays off. Its next start is on ${spare}.`;
+	else if (vm.live)
+		text = `The VM moves to ${spare}, and its guest keeps running. If that fails, it stays where it is.`;
 	if (preferred && preferred === primary?.host) {
 		return {
 			...action, text: `${subject} prefers ${preferred}, and would move back at once. So ${spare} becomes its preferred host. ${text}`,
-			argv: () => ["set", subject, `prefer=${spare}`, ...vm.live ? [] : ["--restart"]],
+			argv: () => ["set", subject, `prefer=${spare}`, ...off || vm.live ? [] : ["--restart"]],
 		};
 	}
-	return { ...action, text, argv: () => ["move", subject, spare, ...vm.live ? ["--live"] : []] };
+	return { ...action, text, argv: () => ["move", subject, spare, ...!off && vm.live ? ["--live"] : []] };
 }
 
 /** @param {Unit} unit @param {string | undefined} preferred its host @returns {Action[]} */

@@ -6,7 +6,8 @@ import { shellWords, withOptions } from "./words.js";
 
 /** @typedef {import("./actions.js").Action} Action */
 
-const ASKS_FIRST = ["revert", "restore", "delete"];
+const LOSES_DATA = ["revert", "restore", "delete"];
+const ASKS_FIRST = [...LOSES_DATA, "remove-disk"];
 
 /** The words after "vmtwin". @param {string | null} command */
 function argvOf(command) {
@@ -17,14 +18,14 @@ function argvOf(command) {
 function actionsOf(subject, job) {
 	const finish = argvOf(job.command);
 	const undo = argvOf(job.undo);
-	const grave = ASKS_FIRST.includes(finish?.[0] ?? "");
+	const grave = LOSES_DATA.includes(finish?.[0] ?? "");
 	if (job.state === "running")
 		return [{ label: "Follow", subject, text: "The job's output is shown from its beginning.", argv: () => ["follow", subject] }];
 	return [
 		...finish ? [{
 			label: "Finish", subject, grave,
 			text: `The job goes on where it was interrupted.${grave ? " The VM loses what it has written since." : ""}`,
-			argv: () => withOptions(finish, grave ? ["--yes"] : []),
+			argv: () => withOptions(finish, ASKS_FIRST.includes(finish[0]) ? ["--yes"] : []),
 		}] : [],
 		...undo ? [{ label: "Take back", subject, text: "What the job has begun is undone.", argv: () => undo }] : [],
 	];

@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-// What is changed seldom: where and when a VM starts, its disks, and its end.
+// What is changed seldom: where and when a VM starts, its definition, its name and its end.
 import { button, setChanged } from "./actions.js";
 import { card, h } from "./dom.js";
 import { outputOf } from "./jobs.js";
 import { byHost, site } from "./site.js";
+import { operands, shellWords } from "./words.js";
 
 /** @typedef {import("./actions.js").Action} Action */
 /** @typedef {Record<string, string | undefined>} Settings */
@@ -52,6 +53,30 @@ function startOrder({ unit: subject }, settings, state) {
 }
 
 /** @param {Unit} unit @returns {Action} */
+function edit({ unit: subject }) {
+	return {
+		label: "Change the definition", subject,
+		text: "It takes the options of virt-xml, such as `--add-device --network bridge=br1,model=virtio`. A guest that runs gets the change at its next restart.",
+		fields: [{ label: "Options of virt-xml", value: "" }],
+		argv: line => {
+			const options = shellWords(line);
+			return options && ["edit", subject, "--", ...options];
+		},
+	};
+}
+
+/** @param {Unit} unit @returns {Action} */
+function rename({ unit: subject, vm }) {
+	return {
+		label: "Rename", subject,
+		text: `The VM keeps its settings, snapshots and backups.${vm.state === "off" ? "" : " It is shut down for that, and started again."}`,
+		fields: [{ label: "New name", value: subject }],
+		argv: name => name === subject ? null : ["rename", ...operands(subject, name)],
+		afterwards: name => cockpit.location.path[0] === subject && cockpit.location.go([name]),
+	};
+}
+
+/** @param {Unit} unit @returns {Action} */
 function deleteVm({ unit: subject }) {
 	return {
 		label: "Delete the VM", subject, grave: true, mustConsult: true,
@@ -81,5 +106,5 @@ export function settingsCard(unit, state) {
 			h("dt", {}, "Preferred host"), h("dd", {}, settings ? host.replace(/^none$/, "None") : "…"),
 			h("dt", {}, "Starts"), h("dd", {}, settings ? startWords(settings) : "…")),
 		h("div.buttons", {}, settings && [prefer(unit, settings), startOrder(unit, settings, state)].map(button)),
-		h("div.buttons", {}, [deleteVm(unit)].map(button)));
+		h("div.buttons", {}, [edit(unit), rename(unit), deleteVm(unit)].map(button)));
 }

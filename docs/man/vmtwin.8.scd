@@ -551,7 +551,8 @@ revert or restore that has begun to replace files.
 	On a terminal, or if *COLUMNS* is set, notes that do not fit into their row follow it on lines of their own. In a pipe or a file each
 	row is one line.
 
-	A job that runs or is half done has a line below the table.
+	A job that runs or is half done has a line below the table, and so have changes that wait for a VM's restart. With _UNIT_, it also
+	shows the VM's memory and processors, each disk with its size and the room that it takes, and each CD drive.
 
 	Below the table it also shows each unit's last good backup and last drill, and a backup, restore or drill that runs on either host. They
 	change neither a colour nor the exit code.

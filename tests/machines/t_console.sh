@@ -14,6 +14,7 @@ everyday_actions() {
 	looks_well disk
 	need "it is rebuilt" on "$primary" umount /sys/block
 	check "vm1's page, by keyboard" page open vm1
+	check "it has the VM's disk" page sees li '^Disk vda [0-9.]+ .iB, takes'
 	check "the link leads to the VM's host" says 0 "^https://$primary:9090/machines#/vm\?name=vm1&connection=system\$" page link '#console'
 	check "verify" clicks "Verify: vm1" "vmtwin on $primary verify vm1" same
 	check "the page knows its result" page sees dd ': equal'
@@ -95,7 +96,7 @@ thirty() {
 			bytes_per_s: 1.1e8} | .health = {colour: "orange", host: .hosts[1].host, text: "resynchronising this host from \(.hosts[0].host)"}) |
 		.units[10] |= (.hosts[1].colour = "orange" | .health = {colour: "orange", host: .hosts[1].host,
 			text: "libvirt\u0027s network \($markup) is not active", command: "virsh net-start lan"}) |
-		.units[20] |= (.vm = {state: "off", colour: "orange"} | .health.colour = "orange")' >"$lab_dir/host1/root/thirty.json" &&
+		.units[20] |= (.vm = {state: "off", colour: "orange", stays_off: true} | .health.colour = "orange")' >"$lab_dir/host1/root/thirty.json" &&
 		host host1 "install -m 644 thirty.json $state_file.new && mv $state_file.new $state_file"
 }
 
