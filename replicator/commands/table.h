@@ -86,13 +86,12 @@ COMMAND(repair_disks, "repair-disks", GROUP_VMS, "UNIT", "",
 	"repair images that a crash has left dirty", .root = true, .relayed = true, .rare = true)
 
 #define GROUP_SNAPSHOT "Snapshots"
-COMMAND(snapshot, "snapshot", GROUP_SNAPSHOT, "[UNIT]", "list delete no-freeze",
+COMMAND(snapshot, "snapshot", GROUP_SNAPSHOT, "[UNIT] [SNAPSHOT]", "list delete no-freeze note=TEXT",
 	"keep a VM's present state, as before an update of its guest",
 	.root = true, .relayed = true,
-	.miscount = "name only the unit: a VM has one snapshot, and that has no name. To delete "
-		    "it, add --delete")
-COMMAND(revert, "revert", GROUP_SNAPSHOT, "UNIT", "yes",
-	"take a VM back to its snapshot", .root = true, .relayed = true, .dangerous = true)
+	.miscount = "name the unit, and the snapshot in one word. A longer text goes into --note")
+COMMAND(revert, "revert", GROUP_SNAPSHOT, "UNIT [SNAPSHOT]", "yes",
+	"take a VM back to a snapshot", .root = true, .relayed = true, .dangerous = true)
 
 #define GROUP_BACKUP "Backups"
 COMMAND(backup, "backup", GROUP_BACKUP, "[UNIT]",

@@ -42,7 +42,17 @@ test_usage() {
 	for name in "" a/b .a "a " "a'b" $'a\e' "$(printf 'a%.0s' {1..128})"; do expect 64 "the new name must" "$vmtwin" rename vm1 "$name"; done
 	expect 64 "not UTF-8" "$vmtwin" rename vm1 $'B\xfcro'
 	expect 3 "vmtwind" "$vmtwin" rename vm1 "Büro (alt)"
-	expect 64 "has no name" "$vmtwin" snapshot vm1 before-update
+	for name in "before update" ../up .hidden é "$(printf 'x%.0s' {1..33})" ""; do
+		expect 64 "no name for a snapshot" "$vmtwin" snapshot vm1 "$name"
+		expect 64 "no name for a snapshot" "$vmtwin" revert vm1 "$name"
+	done
+	expect 64 "do you mean --delete" "$vmtwin" snapshot vm1 delete
+	expect 64 "goes into --note" "$vmtwin" snapshot vm1 before update
+	expect 64 "leave the name out" "$vmtwin" snapshot vm1 monday --list
+	for note in $'two\nlines' $'\e[31m' $'\xff' "$(printf 'x%.0s' {1..121})"; do
+		expect 64 "a note is one line" "$vmtwin" snapshot vm1 monday --note "$note"
+	done
+	expect 64 "only for making a snapshot" "$vmtwin" snapshot vm1 monday --delete --note why
 	expect 64 "name a unit" "$vmtwin" snapshot --delete
 	for other in --list --delete; do expect 64 "only for making a snapshot" "$vmtwin" snapshot vm1 --no-freeze "$other"; done
 	expect 64 "put -- before" "$vmtwin" view vm1 --backup one two -- ls

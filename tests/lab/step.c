@@ -78,8 +78,9 @@ static bool is_new(const char *list, const char *step)
 	const char *with = getenv("VT_STEP_WITH"), *random = strstr(step, "part-");
 	if (!random)
 		random = strstr(step, "/proc/");
-	if (!random && strstr(step, "vmtwin-snapshot-vd"))
-		random = strstr(step, "vmtwin-snapshot-vd") + strlen("vmtwin-snapshot-vda");
+	const char *overlay = strstr(step, "vmtwin-snapshot");
+	if (!random && overlay && strstr(overlay, "-vd"))
+		random = strstr(overlay, "-vd") + strlen("-vda");
 	snprintf(line, sizeof line, "%.*s\n",
 		 (int)(random ? (size_t)(random - step) : strlen(step)), step);
 	FILE *file = !with || strstr(step, with) ? fopen(list, "a+e") : NULL;

@@ -30,7 +30,7 @@ need "the VM is stopped" job "$first" stop vm1
 check "off: a smaller size" says 1 'would cut it off' job "$second" grow-disk vm1 vda 1G
 check "off: both disks grow" eval 'job "$second" grow-disk vm1 vda 2T && job "$first" grow-disk vm1 vdb 48M'
 check "off: the other host has them" eval 'has_size "$second" data.raw "48 MiB" && has_size "$second" vm1.qcow2 "2 TiB"'
-check "off: a snapshot says what to do" says 1 'vmtwin start vm1' job "$first" snapshot vm1
+check "off: a snapshot is made and deleted" eval 'job "$first" snapshot vm1 && job "$second" snapshot vm1 --delete'
 reads=$(founds)
 need "it starts" eval 'job "$first" start vm1 && read_back $((reads + 1))'
 check "$(verdict)" nothing_lost

@@ -180,15 +180,17 @@ static bool check_job(const struct host_audit *j, const struct vt_unitconf *u,
 	return true;
 }
 
-static void check_snapshot(const struct host_audit *j, const struct vt_unitconf *u,
-			   const struct vt_snapshot *snapshot)
+static void check_snapshots(const struct host_audit *j, const struct vt_unitconf *u,
+			    const struct vt_snapshots *line)
 {
-	char text[VT_SNAPSHOT_TEXT];
+	char title[VT_SNAPSHOT_TEXT], text[VT_SNAPSHOT_TEXT];
 	if (j->ready)
-		j->ready->snapshot = *snapshot;
-	if (snapshot->unfinished || vt_snapshot_is_old(snapshot, time(NULL)))
-		report_finding(j->out, FINDING_WARNING, "snapshot of domain %s: %s", u->domain,
-			       vt_snapshot_text(snapshot, u->name, time(NULL), text));
+		j->ready->snapshots = *line;
+	for (const struct vt_snapshot *s = line->item; s < line->item + line->count; s++)
+		if (!s->time || vt_snapshot_is_old(s, time(NULL)))
+			report_finding(j->out, FINDING_WARNING, "%s of domain %s: %s",
+				       vt_snapshot_title(line, s, title), u->domain,
+				       vt_snapshot_text(line, s, u->name, time(NULL), text));
 }
 
 /* Neither keeps the VM from starting, but each is work of a person that the VM does not have. */
@@ -241,7 +243,7 @@ void host_check_domain(const struct host_audit *j, unsigned number, const struct
 				    "there; delete what fills it",
 				    host_here(j), u->domain);
 	bool is_blocked = check_job(j, u, &d->job);
-	check_snapshot(j, u, &d->snapshot);
+	check_snapshots(j, u, &d->snapshots);
 	if (d->refused[0])
 		host_record_start_obstacle(j, "", d->refused);
 	if (d->only_copy.text[0])

@@ -13,7 +13,7 @@
 #include "vm/disks/lacks.h"
 #include "vm/disks/volume.h"
 #include "vm/running/dirty_layer.h"
-#include "vm/snapshot/files.h"
+#include "vm/snapshot/line.h"
 #include "base/text/advice.h"
 #include "vm/inventory/edits.h"
 #include "vm/snapshot/overlays.h"
@@ -122,7 +122,9 @@ static char *next_definition(const struct vt_unitconf *u, struct records *r, con
 static void take_snapshot(const struct records *r, struct host_domain *d)
 {
 	const char *abandoned = snapshot_abandoned_overlay(r);
-	d->snapshot = snapshot_inspect(r);
+	struct snapshot_line line;
+	snapshot_read_line(r, &line, NULL);
+	d->snapshots = line.shown;
 	vt_xml_copy(d->abandoned, sizeof d->abandoned, abandoned ? abandoned : "");
 }
 

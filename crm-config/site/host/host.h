@@ -219,7 +219,7 @@ struct host_domain {
 	bool fuse_forbidden;  /* SELinux keeps QEMU from the files in a unit's mount */
 	bool unsaved;	      /* this host's libvirt has an edit that the unit lacks */
 	struct vt_job job;    /* that has a record */
-	struct vt_snapshot snapshot;
+	struct vt_snapshots snapshots;
 	char abandoned[VT_PATH_MAX]; /* snapshot_abandoned_overlay(); "": there is none */
 
 	struct vm_only_copy only_copy;

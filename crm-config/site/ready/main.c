@@ -100,6 +100,7 @@ static void send_verdict(const struct judge *j, const char *unit, const struct v
 		vt_kv_add(&kv, "users", "%s", users);
 	add_digest(j, unit, &kv);
 	vt_ready_put(verdict, &kv);
+	vt_snapshots_put_each(&verdict->snapshots, &kv, VT_KV_MAX);
 	vt_hardware_put(&verdict->hardware, VT_KV_MAX, &kv);
 	if (send(j->fd, kv.bytes, kv.len, MSG_NOSIGNAL) < 0)
 		exit(0);

@@ -118,6 +118,7 @@ enum vt_job_phase {
 	VT_REPAIR_DISKS_REPAIRING,
 	VT_SNAPSHOT_TAKING,
 	VT_MERGE_MERGING,
+	VT_MERGE_MERGING_OFF, /* qemu-img has the images, so a start would fail */
 	VT_REVERT_STOPPING,
 	VT_REVERT_REPLACING,
 	VT_REVERT_STARTING,

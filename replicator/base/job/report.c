@@ -29,7 +29,10 @@ const char *vt_job_undo(const struct vt_job *job, const char *unit, char out[VT_
 {
 	const struct vt_job_row *undo = &vt_jobs[vt_phases[job->phase].undo];
 	out[0] = '\0';
-	if (undo->command[0])
+	if (undo->command[0] && job->snapshot[0])
+		VT_SHELL_TO(out, VT_JOB_COMMAND, "vmtwin", undo->command, unit, job->snapshot,
+			    undo->option);
+	else if (undo->command[0])
 		VT_SHELL_TO(out, VT_JOB_COMMAND, "vmtwin", undo->command, unit, undo->option);
 	return out;
 }
@@ -64,6 +67,8 @@ void vt_job_put(const struct vt_job *job, struct vt_kv *kv)
 	vt_kv_add(kv, "job-host", "%s", job->host);
 	vt_kv_add(kv, "job-began", "%lld", (long long)job->began);
 	vt_kv_add(kv, "job-command", "%s", job->command);
+	if (job->snapshot[0])
+		vt_kv_add(kv, "job-snapshot", "%s", job->snapshot);
 	vt_kv_add(kv, "job-runs", "%d", job->runs);
 	vt_kv_add(kv, "job-shared", "%d", job->shared);
 }
@@ -85,6 +90,7 @@ struct vt_job vt_job_take(const struct vt_kv *kv, const char *prefix)
 	job.shared = value_of(kv, prefix, "job-shared")[0] == '1';
 	vt_text_line(job.host, sizeof job.host, value_of(kv, prefix, "job-host"));
 	vt_text_line(job.command, sizeof job.command, value_of(kv, prefix, "job-command"));
+	vt_text_line(job.snapshot, sizeof job.snapshot, value_of(kv, prefix, "job-snapshot"));
 	return job;
 }
 

@@ -8,6 +8,7 @@
 #include "base/conf/unitconf.h"
 #include "base/data/kv.h"
 #include "base/job/kinds.h"
+#include "base/report/snapshot.h"
 
 #define VT_JOB_COMMAND 400
 #define VT_JOB_TEXT 1200
@@ -18,6 +19,7 @@ struct vt_job {
 	char host[VT_HOST_NAME_MAX + 1];
 	int64_t began;		      /* seconds since 1970; 0 if release 0.5.0 has begun it */
 	char command[VT_JOB_COMMAND]; /* as it was typed; it also finishes the job */
+	char snapshot[VT_SNAPSHOT_NAME + 1]; /* the name of the one that it makes or deletes */
 	bool runs;
 	bool shared; /* both hosts were given its record, so one alone has an outdated one */
 };

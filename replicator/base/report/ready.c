@@ -51,8 +51,8 @@ void vt_ready_merge(struct vt_ready *r, const struct vt_ready *other)
 		memcpy(r->failed_device, other->failed_device, sizeof r->failed_device);
 	if (!vt_surroundings_same(&other->around, &(struct vt_surroundings){.wired = ""}))
 		r->around = other->around;
-	if (vt_snapshot_exists(&other->snapshot))
-		r->snapshot = other->snapshot;
+	if (other->snapshots.count || other->snapshots.libvirts)
+		r->snapshots = other->snapshots;
 	if (other->job.kind != VT_JOB_NONE)
 		r->job = other->job;
 	if (other->takeover_s > r->takeover_s)
@@ -75,8 +75,7 @@ bool vt_ready_same(const struct vt_ready *a, const struct vt_ready *b)
 	       strcmp(a->live.obstacle, b->live.obstacle) == 0 &&
 	       strcmp(a->live.cpu, b->live.cpu) == 0 && a->live.own_cpu == b->live.own_cpu &&
 	       strcmp(a->failed_device, b->failed_device) == 0 &&
-	       a->snapshot.time == b->snapshot.time &&
-	       a->snapshot.unfinished == b->snapshot.unfinished &&
+	       vt_snapshots_same(&a->snapshots, &b->snapshots) &&
 	       vt_surroundings_same(&a->around, &b->around) &&
 	       memcmp(&a->live.time, &b->live.time, sizeof a->live.time) == 0;
 }
@@ -118,7 +117,7 @@ void vt_ready_put(const struct vt_ready *r, struct vt_kv *kv)
 	if (r->failed_device[0])
 		vt_kv_add(kv, "ready-device", "%s", r->failed_device);
 	vt_surroundings_put(&r->around, kv);
-	vt_snapshot_put(&r->snapshot, kv);
+	vt_snapshots_put_sum(&r->snapshots, kv);
 	vt_move_time_put(&r->live.time, kv);
 	if (r->state == VT_READY_YES)
 		return;
@@ -156,7 +155,7 @@ void vt_ready_take(struct vt_ready *r, const struct vt_kv *kv, const char *prefi
 	vt_text_line(r->failed_device, sizeof r->failed_device, value_of(kv, prefix, "-device"));
 	r->around = vt_surroundings_take(kv, prefix);
 	vt_hardware_take(&r->hardware, kv, prefix);
-	r->snapshot = vt_snapshot_take(kv, prefix);
+	vt_snapshots_take(&r->snapshots, kv, prefix);
 	r->job = vt_job_take(kv, prefix);
 	r->live.time = vt_move_time_take(kv, prefix);
 	snprintf(key, sizeof key, "%sready-takeover_s", prefix);

@@ -62,8 +62,8 @@ struct vt_ready {
 	struct vt_ready_live live;
 	struct vt_surroundings around;
 	struct vt_hardware hardware;
-	struct vt_snapshot snapshot; /* in this host's copy */
-	struct vt_job job;	     /* that runs here, or else the one that has a record */
+	struct vt_snapshots snapshots; /* in this host's copy */
+	struct vt_job job;	       /* that runs here, or else the one that has a record */
 };
 
 /*
@@ -101,7 +101,8 @@ const char *vt_ready_line(const struct vt_ready *r, const char *host, char out[V
 
 /*
  * Adds *r to kv as the keys ready, ready-text and so on (docs/internals/CONTROL.md). Adds nothing
- * for VT_READY_UNREPORTED. The hardware is left to vt_hardware_put(), for the room that remains.
+ * for VT_READY_UNREPORTED. The single snapshots and the hardware are left to
+ * vt_snapshots_put_each() and vt_hardware_put(), for the room that remains.
  */
 void vt_ready_put(const struct vt_ready *r, struct vt_kv *kv);
 /*

@@ -244,6 +244,7 @@ void master_send_status(struct master_unit *unit)
 		vt_kv_add(kv, "colour", "%s", vt_colour_names[VT_RED]);
 	}
 	master_versions_put_for_peer(unit->m, kv);
+	master_ready_put_snapshots(unit, kv, GROUP_STATUS_MAX);
 	master_ready_put_hardware(unit, kv);
 	master_group_send(unit->m, &msg);
 }

@@ -199,6 +199,12 @@ void master_ready_put(const struct master_unit *unit, struct vt_kv *kv)
 		vt_kv_add(kv, "file", "%s", e->file);
 }
 
+void master_ready_put_snapshots(const struct master_unit *unit, struct vt_kv *kv, size_t limit)
+{
+	const struct vt_ready r = shown(entry_of(unit));
+	vt_snapshots_put_each(&r.snapshots, kv, limit);
+}
+
 void master_ready_put_hardware(const struct master_unit *unit, struct vt_kv *kv)
 {
 	vt_hardware_put(&entry_of(unit)->verdict.hardware, GROUP_STATUS_MAX, kv);

@@ -23,6 +23,8 @@ void master_ready_ask(struct master_unit *unit);
 bool master_ready_lacks(const struct master_unit *unit);
 /* Adds the status keys about the unit's readiness and its VM to kv. */
 void master_ready_put(const struct master_unit *unit, struct vt_kv *kv);
+/* Adds each of the VM's snapshots, as far as kv then has at most `limit` bytes. */
+void master_ready_put_snapshots(const struct master_unit *unit, struct vt_kv *kv, size_t limit);
 /* Adds the VM's hardware to kv, in any colour, as far as it fits into a status for the peer. */
 void master_ready_put_hardware(const struct master_unit *unit, struct vt_kv *kv);
 

@@ -150,6 +150,7 @@ static void add_unit(struct vt_kv *kv, unsigned n, struct master_unit *unit)
 	vt_kv_init(&own);
 	master_disk_put(unit, &own);
 	master_ready_put(unit, &own);
+	master_ready_put_snapshots(unit, &own, VT_KV_MAX);
 	master_ready_put_hardware(unit, &own);
 	add_all(kv, n, "", &own);
 	if (unit->has_status) {

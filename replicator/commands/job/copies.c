@@ -2,7 +2,7 @@
 #include "commands/job/copies.h"
 
 #include "monitoring/status/snapshots.h"
-#include "vm/snapshot/files.h"
+#include "vm/snapshot/line.h"
 
 bool copies_try_read(struct job *job, const struct vt_unitconf *conf, struct copies *copies)
 {
@@ -35,12 +35,12 @@ enum exit_code copies_refuse_fork(const struct job *job)
 			VT_SHELL("vmtwin", "discard-fork", job->unit));
 }
 
-struct vt_snapshot copies_find_snapshot(const struct job *job)
+struct vt_snapshots copies_find_snapshots(const struct job *job)
 {
 	struct status_overview overview;
 	if (!job->primary[0] || job_is_at_primary(job))
-		return snapshot_of(&job->conf, VT_WORD("%s/data", job->conf.store));
+		return snapshots_of(&job->conf, VT_WORD("%s/data", job->conf.store));
 	job_refresh_status(job->unit, true);
 	const struct status_unit *unit = job_overview(&overview, job->unit);
-	return unit ? *status_snapshot_of(unit) : (struct vt_snapshot){.time = 0};
+	return unit ? *status_snapshots_of(unit) : (struct vt_snapshots){.count = 0};
 }

@@ -21,7 +21,7 @@ enum exit_code copies_read(struct job *job, const struct vt_unitconf *conf, stru
 enum core_newest copies_newest(const struct copies *copies);
 /* Prints the error for CORE_NEWEST_FORK. Returns EX_FAILED. */
 enum exit_code copies_refuse_fork(const struct job *job);
-/* Returns the snapshot of job->unit as its primary has it: this host's copy may be outdated. */
-struct vt_snapshot copies_find_snapshot(const struct job *job);
+/* Returns the snapshots of job->unit as its primary has them: this host's copy may be outdated. */
+struct vt_snapshots copies_find_snapshots(const struct job *job);
 
 #endif

@@ -78,12 +78,14 @@ static bool is_in_cluster(const struct job *job)
 /* Without its unit the snapshot could be neither used nor deleted, nor follow a new name. */
 static enum exit_code check_no_snapshot(struct unprotect *u, const struct vt_unitconf *conf)
 {
-	if (!copies_find_snapshot(&u->job).time)
+	char deletion[VT_SNAPSHOT_TEXT];
+	const struct vt_snapshots line = copies_find_snapshots(&u->job);
+	if (!vt_snapshots_sum(&line).time)
 		return EX_DONE;
 	return job_fail(&u->job,
 			"it has a snapshot, which libvirt does not know: a definition from before "
 			"that would lose data. First run `%s`",
-			VT_SHELL("vmtwin", "snapshot", conf->name, "--delete"));
+			vt_snapshot_deletion(&line, line.item, conf->name, deletion));
 }
 
 /* `vmtwin release` would refuse that only after the VM has left the cluster. */

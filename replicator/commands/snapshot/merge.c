@@ -1,27 +1,25 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * Deletes the snapshot of a running VM: QEMU commits each overlay into the image below it, and then
- * switches to that image. Until the switch the overlay has all writes, so the VM survives an
- * interruption at any point.
+ * Merges the spent overlays of a running VM: QEMU commits each into the image below it, which then
+ * takes its place. Until then the overlay has all its data, so the VM survives an interruption at
+ * any point.
  */
 #include <errno.h>
 #include <libvirt/virterror.h>
 
-#include "base/report/unit_log.h"
-#include "base/unit_paths.h"
-#include "commands/job/gate.h"
-#include "commands/job/room.h"
 #include "commands/snapshot/snapshot.h"
 #include "vm/disks/dependents.h"
 #include "vm/disks/dirty.h"
 #include "vm/disks/disks.h"
-#include "vm/running/qemu_proc.h"
-#include "vm/running/quiesce.h"
-#include "vm/unit/apparmor.h"
+#include "vm/inventory/chain.h"
 #include "vm/running/domain.h"
+#include "vm/running/qemu_proc.h"
+#include "vm/unit/apparmor.h"
 
 struct merge {
-	char target[64], base[VT_PATH_MAX]; /* the target is "" if no disk is left */
+	char target[64]; /* "" if no overlay is left */
+	char overlay[VT_PATH_MAX], base[VT_PATH_MAX];
+	bool is_top; /* the guest writes to the overlay */
 };
 
 /* ---- what prevents it ------------------------------------------------------------------------ */
@@ -35,7 +33,8 @@ static enum exit_code check_clean(const struct disks *d, const char *base)
 		if (strcmp(l->path, base) != 0)
 			continue;
 		enum vm_dirt dirt = vm_dirt_of(l, qemu_proc_writes_to(d->job.conf.domain, base));
-		if (dirt != VM_CLEAN)
+		bool is_repaired_first = !d->dom && dirt == VM_DIRTY;
+		if (dirt != VM_CLEAN && !is_repaired_first)
 			return job_fail(&d->job,
 					"a crash has left %s dirty, so a merge would destroy data; "
 					"%s",
@@ -45,60 +44,105 @@ static enum exit_code check_clean(const struct disks *d, const char *base)
 	return EX_DONE;
 }
 
-static enum exit_code check_disk(const struct disks *d, const struct inventory_disk *disk)
+/* The image above would show the part of the base that a person has cut off the disk. */
+static enum exit_code check_size(const struct disks *d, const struct inventory_disk *disk,
+				 const struct inventory_layer *overlay)
+{
+	uint64_t bytes, base_bytes;
+	const struct inventory_layer *base = overlay->below;
+	if (vt_image_disk_bytes(overlay->path, "qcow2", &bytes) < 0 ||
+	    vt_image_disk_bytes(base->path, base->format, &base_bytes) < 0 || bytes >= base_bytes)
+		return EX_DONE;
+	return job_fail(&d->job,
+			"disk %s was made smaller after this snapshot, so a merge would change the "
+			"newer ones; delete those first",
+			disk->target);
+}
+
+/* qemu-img commits into the image that the overlay's head names. */
+static enum exit_code check_head(const struct disks *d, const struct records *r,
+				 const struct inventory_layer *overlay)
+{
+	const struct image *image = images_get(r->images, overlay->path);
+	if (image && g_strcmp0(image->base, overlay->below->path) == 0)
+		return EX_DONE;
+	return job_fail(&d->job, "%s is missing, or is not based on %s as the VM's definition says",
+			overlay->path, overlay->below->path);
+}
+
+static enum exit_code check_overlay(const struct disks *d, const struct records *r,
+				    const struct inventory_disk *disk,
+				    const struct inventory_layer *overlay)
 {
 	struct vt_fail fail = {};
+	const struct inventory_layer *above = inventory_layer_above(disk, overlay);
+	const char *base = overlay->below->path;
+	if (vm_check_no_dependent(d->job.conn, &d->job.conf, base, &fail) < 0)
+		return job_fail(&d->job, "%s, which this would change", fail.text);
+	if (above && (check_size(d, disk, overlay) != EX_DONE ||
+		      (!above->made_for && check_clean(d, above->path) != EX_DONE)))
+		return EX_FAILED;
+	bool is_on_merge = overlay->below->merging; /* that may have changed its head */
+	if (!d->dom && !is_on_merge && check_head(d, r, overlay) != EX_DONE)
+		return EX_FAILED;
+	return check_clean(d, base);
+}
+
+static bool has_job(const struct disks *d, const struct inventory_disk *disk)
+{
+	virDomainBlockJobInfo info;
+	return d->dom && virDomainGetBlockJobInfo(d->dom, disk->target, &info, 0) == 1;
+}
+
+/* An interrupted run may have left its own. */
+static bool has_other_job(const struct disks *d, const struct inventory_disk *disk,
+			  const struct inventory_layer *next)
+{
+	if (disk->job[0])
+		return next != disk->top || strcmp(disk->job, next->below->path) != 0;
+	return next != disk->top && !next->merging && has_job(d, disk);
+}
+
+enum exit_code snapshot_check_merge(const struct disks *d, const struct records *r,
+				    const struct snapshot_line *line,
+				    const struct inventory_disk *disk)
+{
 	if (!disk->top->made_for)
 		return job_fail(&d->job,
 				"another program has put an overlay on disk %s since the snapshot; "
 				"wait until it has merged that again. If it will not, run `%s` on "
-				"%s",
+				"%s while the VM runs",
 				disk->target,
-				VT_SHELL("virsh", "blockcommit", VM_DOMAIN(d->dom), disk->target,
-					 "--active", "--shallow", "--pivot"),
+				VT_SHELL("virsh", "blockcommit", VM_DOMAIN_OF_UNIT(&d->job.conf),
+					 disk->target, "--active", "--shallow", "--pivot"),
 				d->job.self);
-	const char *base = disk->top->below->path;
-	if (disk->job[0] && strcmp(disk->job, base) != 0)
+	if (has_other_job(d, disk, snapshot_next_spent(line, disk)))
 		return job_fail(&d->job, "a block job is copying disk %s; wait for its end",
 				disk->target);
-	if (vm_check_no_dependent(d->job.conn, &d->job.conf, base, &fail) < 0)
-		return job_fail(&d->job, "%s, which this would change", fail.text);
-	return check_clean(d, base);
+	for (const struct inventory_layer *layer = disk->top; layer; layer = layer->below)
+		if (snapshot_is_spent(line, layer) && check_overlay(d, r, disk, layer) != EX_DONE)
+			return EX_FAILED;
+	return EX_DONE;
 }
 
-static bool has_overlay(const struct inventory_disk *disk)
-{
-	const struct inventory_layer *layer = disk->top;
-	while (layer && !layer->made_for)
-		layer = layer->below;
-	return disk->attached && layer;
-}
-
-static enum exit_code check_vm(struct disks *d)
+enum exit_code snapshot_next_merge(struct disks *d, struct records *r, struct inventory_disk **disk,
+				   struct inventory_layer **overlay)
 {
 	struct vt_fail fail = {};
-	uint64_t bytes = 0;
-	RECORDS_AUTO struct records *r = snapshot_look(d, &fail);
-	if (!r)
+	struct snapshot_line line;
+	*overlay = NULL;
+	if (snapshot_save(d, r, &fail) < 0 ||
+	    snapshot_remove_overlays(r, records_wants(r, &d->defined), &fail) < 0 ||
+	    snapshot_read_line(r, &line, &fail) < 0)
 		return job_fail(&d->job, "%s", fail.text);
-	if (!snapshot_disk_to_merge(r))
+	*disk = snapshot_disk_to_merge(&line, r);
+	if (!*disk)
 		return EX_DONE;
-	if (snapshot_check_no_libvirt_snapshots(&d->job, &d->job.conf, d->job.conf.directory) !=
-	    EX_DONE)
-		return EX_FAILED;
-	for (const struct inventory_disk *disk = r->inventory->disks; disk; disk = disk->next) {
-		if (!has_overlay(disk))
-			continue;
-		if (check_disk(d, disk) != EX_DONE)
-			return EX_FAILED;
-		bytes += snapshot_growth_of_base(r, disk);
-	}
-	records_free(&r); /* the agent must not wait for the other host's answer */
-	return room_check(&d->job,
-			  &(struct room_need){&d->job.conf, "merging the snapshot", bytes, bytes});
+	*overlay = snapshot_next_spent(&line, *disk);
+	return snapshot_check_merge(d, r, &line, *disk);
 }
 
-/* ---- one disk -------------------------------------------------------------------------------- */
+/* ---- the overlay that the guest writes to ---------------------------------------------------- */
 
 /*
  * When libvirt switches images, it updates the persistent definition only if that definition names
@@ -129,6 +173,13 @@ static int write_records(const struct disks *d, struct records *r, struct vt_fai
 	return 0;
 }
 
+static int allow_writes(const struct disks *d, const char *image, struct vt_fail *fail)
+{
+	if (apparmor_drop_denial(APPARMOR_DIR, d->live.uuid, image, fail) < 0)
+		return fail->code;
+	return apparmor_keep_taps(APPARMOR_DIR, d->live.uuid, qemu_proc_find(d->live.name), fail);
+}
+
 /* The inventory must know of the job before that writes to the base. */
 static int begin_commit(const struct disks *d, struct records *r, struct inventory_disk *disk,
 			struct vt_fail *fail)
@@ -140,37 +191,12 @@ static int begin_commit(const struct disks *d, struct records *r, struct invento
 		return fail->code;
 	if (is_begun)
 		return 0;
-	if (apparmor_drop_denial(APPARMOR_DIR, d->live.uuid, disk->job, fail) < 0 ||
-	    apparmor_keep_taps(APPARMOR_DIR, d->live.uuid, qemu_proc_find(d->live.name), fail) < 0)
+	if (allow_writes(d, disk->job, fail) < 0)
 		return fail->code;
 	if (virDomainBlockCommit(d->dom, disk->target, NULL, NULL, 0, flags) < 0)
 		return vt_fail(fail, -EIO, "libvirt does not merge disk %s: %s", disk->target,
 			       virGetLastErrorMessage());
 	return 0;
-}
-
-/* Deletes the overlays that are merged, because the next disk may need the room, and begins that.
- */
-static enum exit_code begin_next_disk(struct disks *d, struct merge *m)
-{
-	struct vt_fail fail = {};
-	RECORDS_AUTO struct records *r = snapshot_look(d, &fail);
-	if (!r || snapshot_save(d, r, &fail) < 0 ||
-	    snapshot_remove_overlays(r, records_wants(r, &d->defined), &fail) < 0)
-		return job_fail(&d->job, "%s", fail.text);
-	struct inventory_disk *disk = snapshot_disk_to_merge(r);
-	m->target[0] = '\0';
-	if (!disk)
-		return EX_DONE;
-	if (check_disk(d, disk) != EX_DONE || define_base(d, r, disk) != EX_DONE)
-		return EX_FAILED;
-	g_strlcpy(m->target, disk->target, sizeof m->target);
-	g_strlcpy(m->base, disk->top->below->path, sizeof m->base);
-	job_print(&d->job, "merging the writes to disk %s into %s, while the VM runs", m->target,
-		  m->base);
-	if (begin_commit(d, r, disk, &fail) < 0)
-		return job_fail(&d->job, "%s", fail.text);
-	return EX_DONE;
 }
 
 static int pivot(struct disks *d, void *ctx, struct vt_fail *fail)
@@ -199,76 +225,119 @@ static int finish_commit(struct disks *d, struct merge *m, struct vt_fail *fail)
 	return snapshot_switch_images(d, r, pivot, m, fail);
 }
 
-static enum exit_code merge_disks(struct disks *d)
+/* ---- an overlay below that one --------------------------------------------------------------- */
+
+/*
+ * libvirt makes the base's relative name from the heads of the overlay and of the image above. If
+ * an interrupted commit has changed the latter, that comes out right only within one folder.
+ */
+static bool may_be_relative(const struct records *r, const struct merge *m, const char *above)
+{
+	const struct image *image = images_get(r->images, above);
+	g_autofree char *folder = g_path_get_dirname(m->base);
+	return (image && g_strcmp0(image->base, m->overlay) == 0) ||
+	       strcmp(folder, r->where.directory) == 0;
+}
+
+/* The records must know of the job before that writes to the base, and to the head above. */
+static int begin_lower_commit(struct disks *d, struct records *r, const struct merge *m,
+			      struct vt_fail *fail)
+{
+	const unsigned flags = VIR_DOMAIN_BLOCK_COMMIT_SHALLOW;
+	const struct inventory_disk *disk = inventory_disk_with(r->inventory, m->overlay);
+	struct inventory_layer *overlay = inventory_layer_in(disk, m->overlay);
+	const char *above = inventory_layer_above(disk, overlay)->path;
+	if (has_job(d, disk))
+		return 0;
+	inventory_begin_idle_merge(disk, overlay);
+	if (snapshot_save(d, r, fail) < 0 || allow_writes(d, m->base, fail) < 0 ||
+	    allow_writes(d, above, fail) < 0)
+		return fail->code;
+	const struct def_disk *live = def_disk(&d->live, m->target);
+	const struct def_image *named = live ? records_named_below(r, live, m->overlay) : NULL;
+	if (!named)
+		return 0; /* the commit of an interrupted run has just ended */
+	if (may_be_relative(r, m, above) &&
+	    virDomainBlockCommit(d->dom, m->target, NULL, named->file, 0,
+				 flags | VIR_DOMAIN_BLOCK_COMMIT_RELATIVE) == 0)
+		return 0;
+	if (virDomainBlockCommit(d->dom, m->target, NULL, named->file, 0, flags) < 0)
+		return vt_fail(fail, -EIO, "libvirt does not merge disk %s: %s", m->target,
+			       virGetLastErrorMessage());
+	return 0;
+}
+
+/* Such a commit ends by itself, and only the chain shows whether it has succeeded. */
+static int finish_lower_commit(struct disks *d, const struct merge *m, struct vt_fail *fail)
+{
+	struct vt_fail why = {.text = "another block job has taken the place of the merge"};
+	copy_disk_await(&d->job,
+			&(struct copy_disk){.dom = d->dom, .target = m->target, .to = m->base},
+			&why);
+	RECORDS_AUTO struct records *r = snapshot_look(d, fail);
+	if (!r)
+		return fail->code;
+	if (inventory_disk_with(r->inventory, m->overlay))
+		return vt_fail(fail, -EIO, "%s", why.text);
+	/* QEMU flushes the base only if it closes it for writing now, or when the guest is paused.
+	 */
+	if (qemu_proc_writes_to(d->job.conf.domain, m->base))
+		return snapshot_switch_images(d, r, NULL, NULL, fail);
+	return snapshot_save(d, r, fail);
+}
+
+/* ---- all of them ----------------------------------------------------------------------------- */
+
+static enum exit_code begin_next(struct disks *d, struct merge *m)
+{
+	struct vt_fail fail = {};
+	struct inventory_disk *disk;
+	struct inventory_layer *overlay;
+	RECORDS_AUTO struct records *r = snapshot_look(d, &fail);
+	if (!r)
+		return job_fail(&d->job, "%s", fail.text);
+	m->target[0] = '\0';
+	if (snapshot_next_merge(d, r, &disk, &overlay) != EX_DONE)
+		return EX_FAILED;
+	if (!overlay)
+		return EX_DONE;
+	m->is_top = overlay == disk->top;
+	g_strlcpy(m->target, disk->target, sizeof m->target);
+	g_strlcpy(m->overlay, overlay->path, sizeof m->overlay);
+	g_strlcpy(m->base, overlay->below->path, sizeof m->base);
+	if (m->is_top && define_base(d, r, disk) != EX_DONE)
+		return EX_FAILED;
+	job_print(&d->job, "merging the writes to disk %s into %s, while the VM runs", m->target,
+		  m->base);
+	int rc;
+	if (m->is_top)
+		rc = begin_commit(d, r, disk, &fail);
+	else
+		rc = begin_lower_commit(d, r, m, &fail);
+	if (rc < 0)
+		return job_fail(&d->job, "%s", fail.text);
+	return EX_DONE;
+}
+
+static int finish(struct disks *d, struct merge *m, struct vt_fail *fail)
+{
+	if (m->is_top)
+		return finish_commit(d, m, fail);
+	return finish_lower_commit(d, m, fail);
+}
+
+enum exit_code snapshot_merge_running(struct disks *d)
 {
 	struct vt_fail fail = {};
 	struct merge m = {.target = ""};
-	while (begin_next_disk(d, &m) == EX_DONE) {
+	while (begin_next(d, &m) == EX_DONE) {
 		if (!m.target[0])
 			return EX_DONE;
-		if (finish_commit(d, &m, &fail) < 0) {
+		if (finish(d, &m, &fail) < 0) {
 			/* A job that stayed would prevent live moves. */
 			virDomainBlockJobAbort(d->dom, m.target, 0);
 			return job_fail(&d->job, "%s", fail.text);
 		}
 	}
 	return EX_FAILED;
-}
-
-/* ---- the whole ------------------------------------------------------------------------------- */
-
-static void print_kept(const struct disks *d)
-{
-	RECORDS_AUTO struct records *r =
-	    records_of_unit(&d->job.conf, d->job.conf.directory, d->job.conn);
-	for (const struct inventory_disk *disk = r->inventory->disks; disk; disk = disk->next)
-		if (!disk->attached && disk->top->made_for &&
-		    images_get(r->images, disk->top->path))
-			job_print(&d->job,
-				  "%s is kept, because it has the newest data of a disk that the "
-				  "VM "
-				  "no longer has. It needs its base",
-				  disk->top->path);
-	for (const struct inventory_former *f = r->inventory->formers; f; f = f->next)
-		if (f->made_for && images_get(r->images, f->path))
-			job_print(&d->job,
-				  "%s is kept, because vmtwin has not merged it, or something "
-				  "still "
-				  "needs it. Delete it when you are sure that nothing does",
-				  f->path);
-}
-
-enum exit_code snapshot_merge(struct disks *d, enum vt_job_phase phase)
-{
-	struct vt_fail fail = {};
-	if (check_vm(d) != EX_DONE || job_phase(&d->job, phase) != EX_DONE)
-		return EX_FAILED;
-	if (snapshot_give_up_folder(d->job.conf.directory, &fail) < 0)
-		return job_fail(&d->job, "%s", fail.text);
-	if (merge_disks(d) != EX_DONE)
-		return EX_FAILED;
-	vm_quiesce_clean_up(d->job.conf.name, d->dom); /* after a run that was killed */
-	print_kept(d);
-	if (snapshot_remove_folder(d->job.conf.directory, &fail) < 0)
-		return job_fail(&d->job, "%s", fail.text);
-	return EX_DONE;
-}
-
-enum exit_code snapshot_delete(struct disks *d)
-{
-	const struct vt_snapshot snapshot = snapshot_of(&d->job.conf, d->job.conf.directory);
-	d->job.awaits_status = true;
-	if (!vt_snapshot_exists(&snapshot) && !job_resumed_phase(&d->job)) {
-		job_print(&d->job, "has no snapshot");
-		return EX_DONE;
-	}
-	/* A host with release 0.5.0 may have finished the deletion, and made another snapshot. */
-	if (gate_is_automatic() && snapshot.time && snapshot.time != d->job.earlier.snapshot)
-		return EX_DONE;
-	d->job.record.snapshot = snapshot.time;
-	if (snapshot_merge(d, VT_MERGE_MERGING) != EX_DONE)
-		return EX_FAILED;
-	vt_unit_log_add_unless_repeated(VT_UNIT_LOG(d->job.conf.name), "the snapshot is deleted");
-	job_print(&d->job, "the snapshot is deleted, and the VM keeps its present state");
-	return EX_DONE;
 }

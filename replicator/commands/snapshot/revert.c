@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* vmtwin revert: switches a VM off, and takes its files back to its snapshot. */
+/* vmtwin revert: switches a VM off, and takes its files back to a snapshot. */
 #include <unistd.h>
 
 #include "base/report/unit_log.h"
@@ -15,6 +15,7 @@
 #include "vm/inventory/edits.h"
 #include "vm/running/domain.h"
 #include "vm/snapshot/revert.h"
+#include "vm/snapshot/state.h"
 
 #define NEEDED_BYTES (4u << 20) /* the old overlays are freed at once */
 #define LOCK_MS 30000
@@ -22,29 +23,45 @@
 struct revert {
 	struct job job;
 	bool yes;
-	struct vt_snapshot snapshot;
+	const char *name; /* NULL: the newest */
+	struct vt_snapshots line;
+	const struct vt_snapshot *snapshot; /* one of the line's */
 };
 
 /* ---- what there is --------------------------------------------------------------------------- */
 
 static enum exit_code need_snapshot(struct revert *r)
 {
+	char text[VT_JOB_TEXT];
+	struct vt_fail fail = {};
 	const struct job *job = &r->job;
-	r->snapshot = copies_find_snapshot(job);
-	if (r->snapshot.unfinished)
-		return job_fail(job,
-				"its snapshot is half made or half deleted, so there is no way "
-				"back to it. Unless a command is still at it, run `%s`",
-				VT_SHELL("vmtwin", "snapshot", job->unit, "--delete"));
-	if (!r->snapshot.time)
-		return job_fail(job, "it has no snapshot. To go back to a backup, see `%s`",
-				VT_SHELL("vmtwin", "backup", "--list", job->unit));
-	return EX_DONE;
+	r->line = copies_find_snapshots(job);
+	r->snapshot = snapshot_find_whole(&r->line, job->unit, r->name, &fail);
+	if (r->snapshot)
+		return EX_DONE;
+	/* That revert has begun to give the newer snapshots up, and bars their deletion. */
+	if (job_resumed_phase(job) == VT_REVERT_REPLACING && vt_snapshots_sum(&r->line).time)
+		return job_fail(job, "%s", vt_job_text(&job->earlier.job, job->unit, text));
+	return job_fail(job, "%s", fail.text);
+}
+
+static unsigned count_newer(const struct revert *r)
+{
+	return r->line.count - 1 - (unsigned)(r->snapshot - r->line.item);
+}
+
+static void print_newer(const struct revert *r)
+{
+	char names[VT_SNAPSHOT_TEXT];
+	unsigned count = count_newer(r);
+	if (count > 0)
+		job_print(&r->job, "this gives up its newer snapshot%s: %s", count == 1 ? "" : "s",
+			  vt_snapshots_names(&r->line, r->line.count - count, names));
 }
 
 static enum exit_code ask(void *ctx)
 {
-	char when[VT_PAST_TEXT];
+	char when[VT_PAST_TEXT], title[VT_SNAPSHOT_TEXT];
 	struct revert *r = ctx;
 	struct job *job = &r->job;
 	job->confirmed = r->yes;
@@ -52,11 +69,15 @@ static enum exit_code ask(void *ctx)
 		return EX_DONE;
 	if (need_snapshot(r) != EX_DONE)
 		return EX_FAILED;
-	job_print(job,
-		  "goes back to its snapshot of %s. %s All that it has written since then is LOST.",
-		  vt_past_text(r->snapshot.time, time(NULL), when),
+	job_print(job, "goes back to its %s of %s. %s All that it has written since then is LOST.",
+		  vt_snapshot_title(&r->line, r->snapshot, title),
+		  vt_past_text(r->snapshot->time, time(NULL), when),
 		  job_starts_vm(job) ? "The VM is switched off for that, and then started."
 				     : "The VM stays off.");
+	print_newer(r);
+	/* The other host must not go back further if this snapshot is deleted meanwhile. */
+	if (r->line.count > 1)
+		job_record_set_words(&job->record, ARGV("revert", job->unit, r->snapshot->name));
 	job->confirmed = true;
 	return ask_confirmation(job->unit, false);
 }
@@ -75,6 +96,14 @@ static void print_added_disks(const struct job *job, const struct records *recor
 				  disk->target, disk->top->path);
 }
 
+static uint64_t freed_bytes(const struct revert *r)
+{
+	uint64_t bytes = 0;
+	for (unsigned i = 0; i <= count_newer(r); i++)
+		bytes += r->snapshot[i].bytes;
+	return bytes;
+}
+
 static enum exit_code check(struct revert *r)
 {
 	struct job *job = &r->job;
@@ -82,24 +111,25 @@ static enum exit_code check(struct revert *r)
 	struct vt_fail fail = {};
 	struct snapshot_revert plan;
 	RECORDS_AUTO struct records *records = records_of_unit(conf, conf->directory, job->conn);
-	if (snapshot_check_no_libvirt_snapshots(job, conf, conf->directory) != EX_DONE)
+	if (snapshot_check_no_libvirt_snapshots(job, &r->line) != EX_DONE)
 		return EX_FAILED;
-	if (snapshot_plan_revert(records, conf, &plan, &fail) < 0)
+	if (snapshot_plan_revert(records, conf, r->snapshot->name, &plan, &fail) < 0)
 		return job_fail(job, "%s", fail.text);
 	for (const char **overlay = plan.given_up; *overlay; overlay++)
 		if (vm_check_no_dependent(job->conn, conf, *overlay, &fail) < 0)
 			return job_fail(job, "%s, which this would delete", fail.text);
 	const struct room_need need = {conf, "the revert", NEEDED_BYTES, NEEDED_BYTES};
-	bool frees_needed_space = r->snapshot.bytes >= NEEDED_BYTES;
-	if (!frees_needed_space && room_check(job, &need) != EX_DONE)
+	if (freed_bytes(r) < NEEDED_BYTES && room_check(job, &need) != EX_DONE)
 		return EX_FAILED;
 	if (job_resumed_phase(job) != VT_REVERT_REPLACING &&
 	    !job_could_start(job, job->unit, job->self, plan.xml))
 		return job_fail(job,
 				"the VM would not start from the snapshot: %s. If that is about a "
 				"disk or a device which you no longer need, remove it from "
-				"%s/" SNAPSHOT_DIR "/" SNAPSHOT_DEFINITION " on %s",
-				job->output, conf->directory, job->self);
+				"%s/" SNAPSHOT_DEFINITION " on %s",
+				job->output, plan.folder, job->self);
+	if (r->yes)
+		print_newer(r);
 	print_added_disks(job, records, &plan);
 	return EX_DONE;
 }
@@ -120,7 +150,7 @@ static enum exit_code switch_off(struct job *job)
 	return job_start_or_stop_vm(job, JOB_OFF);
 }
 
-static enum exit_code replace_files(struct job *job)
+static enum exit_code replace_files(struct job *job, const char *name)
 {
 	struct vt_fail fail = {};
 	struct snapshot_revert plan;
@@ -129,7 +159,7 @@ static enum exit_code replace_files(struct job *job)
 		return EX_FAILED;
 	RECORDS_AUTO struct records *records = records_of_unit(conf, conf->directory, job->conn);
 	if (records_lock(records, LOCK_MS, &fail) < 0 ||
-	    snapshot_plan_revert(records, conf, &plan, &fail) < 0 ||
+	    snapshot_plan_revert(records, conf, name, &plan, &fail) < 0 ||
 	    snapshot_give_up(&plan, &fail) < 0)
 		return job_fail(job, "%s", fail.text);
 	/* A full disk had no room for the record until now. */
@@ -141,28 +171,32 @@ static enum exit_code replace_files(struct job *job)
 	return EX_DONE;
 }
 
-static void report(const struct revert *r)
+static void report(struct revert *r)
 {
-	char when[VT_PAST_TEXT];
+	char when[VT_PAST_TEXT], title[VT_SNAPSHOT_TEXT], deletion[VT_SNAPSHOT_TEXT];
 	const struct job *job = &r->job;
-	vt_past_text(r->snapshot.time, 0, when); /* without its age, which a log would outlive */
+	r->line.count -= count_newer(r);
+	vt_snapshot_title(&r->line, r->snapshot, title);
+	vt_past_text(r->snapshot->time, 0, when); /* without its age, which a log would outlive */
 	vt_unit_log_add(VT_UNIT_LOG(job->unit),
-			VT_WORD("the VM is reverted to its snapshot of %s", when));
-	job_print(job, "is as it was at its snapshot of %s. The snapshot stays until you run `%s`",
-		  when, VT_SHELL("vmtwin", "snapshot", job->unit, "--delete"));
+			VT_WORD("the VM is reverted to its %s of %s", title, when));
+	job_print(job, "is as it was at its %s of %s. The snapshot stays until you run `%s`", title,
+		  when, vt_snapshot_deletion(&r->line, r->snapshot, job->unit, deletion));
 }
 
 static enum exit_code revert(void *ctx)
 {
 	struct revert *r = ctx;
 	struct job *job = &r->job;
-	const int64_t confirmed = r->snapshot.time;
+	const struct vt_snapshots confirmed = r->line;
 	if (need_snapshot(r) != EX_DONE)
 		return EX_FAILED;
-	if (confirmed && r->snapshot.time != confirmed)
-		return job_fail(job, "its snapshot has changed meanwhile; try again");
-	if (job_resumed_phase(job) != VT_REVERT_STARTING &&
-	    (check(r) != EX_DONE || switch_off(job) != EX_DONE || replace_files(job) != EX_DONE))
+	if (confirmed.count && !vt_snapshots_same(&confirmed, &r->line))
+		return job_fail(job, "its snapshots have changed meanwhile; try again");
+	/* The snapshot of a revert that has come so far is the newest. */
+	bool is_done = job_resumed_phase(job) == VT_REVERT_STARTING && count_newer(r) == 0;
+	if (!is_done && (check(r) != EX_DONE || switch_off(job) != EX_DONE ||
+			 replace_files(job, r->snapshot->name) != EX_DONE))
 		return EX_FAILED;
 	report(r);
 	return job_start_again(job, VT_REVERT_STARTING);
@@ -170,16 +204,18 @@ static enum exit_code revert(void *ctx)
 
 enum exit_code revert_command(const struct vt_call *call)
 {
-	struct revert r = {.yes = vt_given(call, "yes")};
+	struct revert r = {.yes = vt_given(call, "yes"), .name = call->argument[1]};
+	if (snapshot_check_name(r.name) != EX_DONE)
+		return EX_BAD_USAGE;
 	return gate_run(&r.job, call,
 			&(struct job_plan){VT_JOB_REVERT, .ask = ask, .steps = revert, .ctx = &r});
 }
 
 const char revert_help[] =
-    "Usage: vmtwin revert UNIT [--yes]\n\n"
-    "Takes the VM back to its snapshot: disks, definition, NVRAM and TPM. All that it has\n"
-    "written since is lost. A running VM is switched off for that, and started again. The\n"
-    "snapshot stays.\n\n"
+    "Usage: vmtwin revert UNIT [NAME] [--yes]\n\n"
+    "Takes the VM back to the snapshot NAME, or to its newest: disks, definition, NVRAM and TPM.\n"
+    "All that it has written since is lost, and so are all newer snapshots. A running VM is\n"
+    "switched off for that, and started again. The snapshot itself stays.\n\n"
     "  --yes   do not ask; for scripts\n\n"
     "Exit codes: 0 done, 1 refused, not confirmed or failed, 3 vmtwind does not run, 4 no such\n"
     "unit, 64 wrong usage.\n";

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * vmtwin snapshot and vmtwin revert; vm/snapshot/files.h describes the files. Functions that return
- * an exit code have printed the error.
+ * vmtwin snapshot and vmtwin revert; vm/snapshot/line.h describes the files. Functions that return
+ * an exit code have printed the error. Those that return int give 0, or a negative errno with fail.
  */
 #ifndef VMTWIN_COMMANDS_SNAPSHOT_SNAPSHOT_H
 #define VMTWIN_COMMANDS_SNAPSHOT_SNAPSHOT_H
@@ -12,41 +12,60 @@
 
 /* For the persistent definition, as the unit saves it. */
 #define SNAPSHOT_DEFINITION_FLAGS (VIR_DOMAIN_XML_INACTIVE | VIR_DOMAIN_XML_SECURE)
-
-/* ---- take.c and merge.c; the VM runs on this host ---- */
-
-/*
- * Makes the unit's snapshot, and prints the result. It refuses if the unit has one already. Returns
- * an exit code.
- */
-enum exit_code snapshot_take(struct disks *d);
 #define SNAPSHOT_NO_FREEZE "--no-freeze"
-/* Does the same without asking the guest's agent for anything. */
-enum exit_code snapshot_take_unfrozen(struct disks *d);
-/*
- * Deletes the snapshot, or what an interrupted command has left of one, and prints the result. The
- * VM keeps its present state. Returns an exit code, which is EX_DONE also if there is no snapshot.
- */
-enum exit_code snapshot_delete(struct disks *d);
-/*
- * Merges the snapshot's overlays into their bases and removes its files, as snapshot_delete() does,
- * in this phase, but neither prints nor logs that the snapshot is deleted. Returns an exit code.
- */
-enum exit_code snapshot_merge(struct disks *d, enum vt_job_phase phase);
 
-/* ---- switch.c; the functions that return int give 0, or a negative errno with fail ---- */
+/* What a person has asked of vmtwin snapshot. */
+struct snapshot_order {
+	const char *name; /* NULL: none was given */
+	const char *note;
+	bool may_freeze;
+};
+
+/* ---- take.c and delete.c; the unit's primary is this host, and d->dom is NULL if the VM is off */
+
+/* Makes a snapshot, and prints the result. */
+enum exit_code snapshot_take(struct disks *d, const struct snapshot_order *order);
+/*
+ * Deletes a snapshot, or what an interrupted command has left of one, and prints the result. The VM
+ * keeps its present state. It is no error if the VM has no snapshot, and none is named.
+ */
+enum exit_code snapshot_delete(struct disks *d, const struct snapshot_order *order);
+/* Removes all that belongs to no whole snapshot, as a part of the job that makes one. */
+enum exit_code snapshot_tidy(struct disks *d);
+
+/* ---- merge.c and merge_off.c ---- */
+
+/* Checks that the spent overlays of a disk can be merged. */
+enum exit_code snapshot_check_merge(const struct disks *d, const struct records *r,
+				    const struct snapshot_line *line,
+				    const struct inventory_disk *disk);
+/*
+ * Deletes the overlays that are merged, because the next one may need the room, and checks that
+ * one. *overlay is NULL if none is left. r is from snapshot_look().
+ */
+enum exit_code snapshot_next_merge(struct disks *d, struct records *r, struct inventory_disk **disk,
+				   struct inventory_layer **overlay);
+/* These merge and delete all spent overlays, of a VM that runs and of one that is off. */
+enum exit_code snapshot_merge_running(struct disks *d);
+enum exit_code snapshot_merge_off(struct disks *d);
+
+/* ---- switch.c ---- */
 
 /*
  * Locks the unit's records, reads d->live and d->defined again, and lets the inventory follow them
- * in memory. Returns the records, or NULL with fail. The agent saves nothing until they are freed.
+ * in memory. For a VM that is off, both are the definition with which it would start. Returns the
+ * records, or NULL with fail. The agent saves and starts nothing until they are freed.
  */
 struct records *snapshot_look(struct disks *d, struct vt_fail *fail);
-/* Follows the VM again, enters its images in libvirt's definition, and writes the records. */
+/*
+ * Follows the VM again, enters its images in libvirt's definition, and writes the records. A VM
+ * that is off gets the images in the XML of d->defined, as the caller has changed it.
+ */
 int snapshot_save(struct disks *d, struct records *r, struct vt_fail *fail);
 /*
- * Calls `change`, which gives the running VM other top images. The guest is suspended from before
- * that until the records name them, so that no takeover can start it from images that lack one of
- * its writes.
+ * Calls `change`, unless it is NULL, which gives the running VM other top images. The guest is
+ * suspended from before that until the records name them, so that no takeover can start it from
+ * images that lack one of its writes.
  */
 int snapshot_switch_images(struct disks *d, struct records *r,
 			   int (*change)(struct disks *d, void *ctx, struct vt_fail *fail),
@@ -54,13 +73,12 @@ int snapshot_switch_images(struct disks *d, struct records *r,
 
 /* ---- command.c ---- */
 
-/*
- * Checks that the VM has none of libvirt's own snapshots, whose images or contents these commands
- * would take away. `files` is the unit's directory, or its store's data directory. Returns EX_DONE
- * if it has none, or EX_FAILED after printing the error.
- */
+/* Reads the line of job->unit, whose primary is this host. */
+enum exit_code snapshot_need_line(const struct job *job, struct snapshot_line *line);
+/* Checks that the VM has none of libvirt's snapshots, whose data these commands would take away. */
 enum exit_code snapshot_check_no_libvirt_snapshots(const struct job *job,
-						   const struct vt_unitconf *conf,
-						   const char *files);
+						   const struct vt_snapshots *line);
+/* Checks a name as it was typed, which may be NULL. Returns EX_DONE or EX_BAD_USAGE. */
+enum exit_code snapshot_check_name(const char *name);
 
 #endif

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* Makes the snapshot of a running VM. */
+/* Makes a snapshot of a VM that runs or is off. */
 #include <errno.h>
 #include <libvirt/virterror.h>
 #include <stdlib.h>
@@ -10,6 +10,8 @@
 #include "base/unit_paths.h"
 #include "commands/job/room.h"
 #include "commands/snapshot/snapshot.h"
+#include "vm/disks/disks.h"
+#include "vm/disks/spare.h"
 #include "vm/running/quiesce.h"
 #include "vm/files/tpm.h"
 #include "vm/running/guest_agent.h"
@@ -18,7 +20,9 @@
 #define FIRST_BYTES (64u << 20) /* for the overlays' tables, and the guest's first writes */
 
 struct taking {
-	char *request; /* libvirt's <domainsnapshot> */
+	struct snapshot_label label;
+	const struct records *records; /* while the disks are switched */
+	char *request;		       /* libvirt's <domainsnapshot> */
 	bool may_freeze, frozen;
 };
 
@@ -42,7 +46,7 @@ static enum exit_code check_disk(const struct disks *d, const struct vt_layer *t
 				"(`%s`), "
 				"and restart the VM",
 				top->target, top->path,
-				VT_SHELL("virsh", "edit", VM_DOMAIN(d->dom)));
+				VT_SHELL("virsh", "edit", VM_DOMAIN_OF_UNIT(&d->job.conf)));
 	if (!is_plain || (strcmp(top->format, "raw") != 0 && strcmp(top->format, "qcow2") != 0))
 		return job_fail(&d->job,
 				"disk %s is not a raw or qcow2 file, or libvirt encrypts it",
@@ -65,8 +69,32 @@ static bool is_covered(const struct disks *d, const struct def_disk *live)
 	return live->lasting && snapshot_covers(defined ? defined : live);
 }
 
+/* libvirt makes them at the first start. */
+static enum exit_code check_states(const struct disks *d)
+{
+	struct vm_states states;
+	vm_spare_list(&d->defined, d->job.conf.directory, &states);
+	for (unsigned i = 0; i < states.count; i++)
+		if (vm_spare_is_lost(d->job.conf.directory, states.path[i]))
+			return job_fail(&d->job,
+					"its TPM or NVRAM %s does not exist yet; first run `%s`",
+					states.path[i], VT_SHELL("vmtwin", "start", d->job.unit));
+	return EX_DONE;
+}
+
+static enum exit_code check_off_vm(struct disks *d)
+{
+	struct vt_fail fail = {};
+	RECORDS_AUTO struct records *r = snapshot_look(d, &fail);
+	if (!r)
+		return job_fail(&d->job, "%s", fail.text);
+	return check_states(d);
+}
+
 static enum exit_code check_vm(struct disks *d)
 {
+	if (!d->dom && check_off_vm(d) != EX_DONE)
+		return EX_FAILED;
 	char link[VT_HOST_NAME_MAX];
 	struct vt_walk walk = disks_walk(d, &d->live);
 	bool covers_any = false;
@@ -79,7 +107,7 @@ static enum exit_code check_vm(struct disks *d)
 	}
 	if (!covers_any)
 		return job_fail(&d->job, "its definition leaves all disks out of snapshots (`%s`)",
-				VT_SHELL("virsh", "edit", VM_DOMAIN(d->dom)));
+				VT_SHELL("virsh", "edit", VM_DOMAIN_OF_UNIT(&d->job.conf)));
 	const char *restart = VT_SHELL("vmtwin", "restart", d->job.conf.name);
 	for (const struct def_disk *disk = d->defined.disks; disk; disk = disk->next)
 		if (disk->lasting && !def_disk(&d->live, disk->target))
@@ -117,7 +145,7 @@ static void print_left_out(const struct disks *d, const struct def_disk *disk)
 
 /* Plans the overlays, and writes libvirt's <domainsnapshot> for them to request. */
 static struct snapshot_overlay *plan_overlays(const struct disks *d, const struct records *r,
-					      GString *request)
+					      const struct snapshot_label *label, GString *request)
 {
 	struct snapshot_overlay *overlays = NULL;
 	struct vt_walk walk = disks_walk(d, &d->live);
@@ -130,7 +158,8 @@ static struct snapshot_overlay *plan_overlays(const struct disks *d, const struc
 					       l->target);
 			continue;
 		}
-		struct snapshot_overlay *overlay = snapshot_plan_overlay(r, l);
+		struct snapshot_overlay *overlay =
+		    snapshot_plan_overlay(r, label, l->target, l->path, l->format);
 		overlay->next = overlays;
 		overlays = overlay;
 		g_autofree char *disk =
@@ -152,12 +181,12 @@ static int prepare(struct disks *d, struct taking *t, struct vt_fail *fail)
 	if (!xml)
 		return vt_fail(fail, -EIO, "libvirt does not return the VM's definition: %s",
 			       virGetLastErrorMessage());
-	if (snapshot_begin_folder(d->job.conf.directory, xml, fail) < 0)
+	if (snapshot_begin_folder(r, &t->label, xml, fail) < 0)
 		return fail->code;
 	GString *request = g_string_new("<domainsnapshot><disks>");
-	const struct snapshot_overlay *overlays = plan_overlays(d, r, request);
+	const struct snapshot_overlay *overlays = plan_overlays(d, r, &t->label, request);
 	t->request = g_string_free(g_string_append(request, "</disks></domainsnapshot>"), false);
-	return snapshot_make_overlays(r, overlays, ++r->inventory->last_snapshot, xml, xml, fail);
+	return snapshot_make_overlays(r, overlays, t->label.number, xml, xml, fail);
 }
 
 /* ---- the moment ------------------------------------------------------------------------------ */
@@ -168,7 +197,8 @@ static int switch_to_overlays(struct disks *d, void *ctx, struct vt_fail *fail)
 	const unsigned flags =
 	    VIR_DOMAIN_SNAPSHOT_CREATE_DISK_ONLY | VIR_DOMAIN_SNAPSHOT_CREATE_ATOMIC |
 	    VIR_DOMAIN_SNAPSHOT_CREATE_NO_METADATA | VIR_DOMAIN_SNAPSHOT_CREATE_REUSE_EXT;
-	if (snapshot_save_states(&d->live, d->job.conf.directory, fail) < 0)
+	if (snapshot_save_states(t->records, &d->live,
+				 SNAPSHOT_FOLDER(d->job.conf.directory, &t->label), fail) < 0)
 		return fail->code;
 	virDomainSnapshotPtr made = virDomainSnapshotCreateXML(d->dom, t->request, flags);
 	if (!made)
@@ -183,6 +213,7 @@ static int switch_disks(struct disks *d, struct taking *t, struct vt_fail *fail)
 	RECORDS_AUTO struct records *r = snapshot_look(d, fail);
 	if (!r)
 		return fail->code;
+	t->records = r;
 	return snapshot_switch_images(d, r, switch_to_overlays, t, fail);
 }
 
@@ -223,7 +254,7 @@ static int switch_images(struct disks *d, struct taking *t, struct vt_fail *fail
 		return vt_fail(fail, handle,
 			       "an earlier freeze of the guest has not ended; try again in a "
 			       "minute, or do without a freeze: `%s`",
-			       VT_SHELL("vmtwin", "snapshot", unit, SNAPSHOT_NO_FREEZE));
+			       VT_WORD("%s " SNAPSHOT_NO_FREEZE, d->job.record.job.command));
 	/* A move that begins later sees the mark. */
 	if (!vt_moving_is_locked(unit, NULL) && vm_agent_check_thawed(d->dom, NULL) == 0)
 		return switch_frozen(d, t, handle, fail);
@@ -231,42 +262,143 @@ static int switch_images(struct disks *d, struct taking *t, struct vt_fail *fail
 	return switch_unfrozen(d, t, fail);
 }
 
+/* ---- a VM that is off ------------------------------------------------------------------------ */
+
+/* The records stay locked, so the VM starts either on all of the overlays or on none. */
+static int take_while_off(struct disks *d, struct taking *t, struct vt_fail *fail)
+{
+	RECORDS_AUTO struct records *r = snapshot_look(d, fail);
+	if (!r || snapshot_save(d, r, fail) < 0)
+		return fail->code;
+	g_autofree char *xml = g_strdup(r->xml);
+	g_autoptr(GString) unused = g_string_new("");
+	if (snapshot_begin_folder(r, &t->label, xml, fail) < 0)
+		return fail->code;
+	const struct snapshot_overlay *overlay = plan_overlays(d, r, &t->label, unused);
+	if (snapshot_make_overlays(r, overlay, t->label.number, xml, xml, fail) < 0 ||
+	    snapshot_save_states(r, &d->defined, SNAPSHOT_FOLDER(d->job.conf.directory, &t->label),
+				 fail) < 0)
+		return fail->code;
+	for (; overlay; overlay = overlay->next)
+		vm_disks_add_overlay(def_disk(&d->defined, overlay->target)->image.node,
+				     overlay->path);
+	return snapshot_save(d, r, fail);
+}
+
+/* ---- the whole ------------------------------------------------------------------------------- */
+
 static int take(struct disks *d, struct taking *t, struct vt_fail *fail)
 {
-	if (prepare(d, t, fail) < 0 || switch_images(d, t, fail) < 0)
+	if (!d->dom && take_while_off(d, t, fail) < 0)
 		return fail->code;
-	return snapshot_finish_folder(d->job.conf.directory, fail);
+	if (d->dom && (prepare(d, t, fail) < 0 || switch_images(d, t, fail) < 0))
+		return fail->code;
+	return snapshot_finish_folder(SNAPSHOT_FOLDER(d->job.conf.directory, &t->label), fail);
 }
 
-static enum exit_code refuse_second(const struct disks *d, const struct vt_snapshot *old)
+static unsigned count_whole(const struct vt_snapshots *line)
 {
-	char text[VT_SNAPSHOT_TEXT];
-	return job_fail(&d->job,
-			"it has a snapshot already (%s), and can have only one. To replace that, "
-			"first run `%s`",
-			vt_snapshot_text(old, d->job.conf.name, time(NULL), text),
-			VT_SHELL("vmtwin", "snapshot", d->job.conf.name, "--delete"));
+	unsigned whole = 0;
+	for (unsigned i = 0; i < line->count; i++)
+		whole += line->item[i].time != 0;
+	return whole;
 }
 
-static enum exit_code check_and_take(struct disks *d, bool may_freeze)
+/* A script that makes and deletes one without a name must not pile them up. */
+static enum exit_code check_line(const struct job *job, const struct vt_snapshots *line,
+				 const char *name)
 {
+	char text[VT_SNAPSHOT_TEXT], deletion[VT_SNAPSHOT_TEXT];
+	const struct vt_snapshot *same = name ? vt_snapshots_find(line, name) : NULL;
+	unsigned whole = count_whole(line);
+	if (same && same->time)
+		return job_fail(job,
+				"it has a snapshot %s already (%s). Choose another name, or first "
+				"run "
+				"`%s`",
+				name, vt_snapshot_text(line, same, job->unit, time(NULL), text),
+				vt_snapshot_deletion(line, same, job->unit, deletion));
+	if (!name && whole > 0)
+		return job_fail(job,
+				"it has a snapshot already (%s), so a further one needs a name. "
+				"Add that "
+				"after the unit's, or first run `%s`",
+				vt_snapshots_names(line, 0, text),
+				vt_snapshot_deletion(line, line->item, job->unit, deletion));
+	if (whole >= VT_SNAPSHOTS_MAX)
+		return job_fail(job,
+				"it has %u snapshots, and a VM can have %d. First delete one, such "
+				"as "
+				"the oldest with `%s`",
+				whole, VT_SNAPSHOTS_MAX,
+				vt_snapshot_deletion(line, line->item, job->unit, deletion));
+	return snapshot_check_no_libvirt_snapshots(job, line);
+}
+
+static void report(const struct disks *d, const struct taking *t)
+{
+	char title[VT_SNAPSHOT_TEXT], deletion[VT_SNAPSHOT_TEXT];
+	const struct job *job = &d->job;
+	const struct vt_snapshot *made = &t->label.shown;
+	const struct vt_snapshots line = snapshots_of(&job->conf, job->conf.directory);
+	const char *kind =
+	    "as after a power cut, because no guest agent has frozen the file systems";
+	if (t->frozen)
+		kind = "with frozen file systems";
+	if (!d->dom)
+		kind = "while the VM is off";
+	vt_snapshot_title(&line, made, title);
+	vt_unit_log_add_unless_repeated(VT_UNIT_LOG(job->unit),
+					VT_WORD("a %s is made, %s", title, kind));
+	job_print(job,
+		  "the %s is made, %s. It grows on both hosts until you delete it.\n  to go back "
+		  "to "
+		  "it: %s\n  to delete it:     %s",
+		  title, kind,
+		  VT_SHELL("vmtwin", "revert", job->unit,
+			   job->record.job.snapshot[0] ? made->name : NULL),
+		  vt_snapshot_deletion(&line, made, job->unit, deletion));
+}
+
+/* Returns true if the run that this one finishes was interrupted after its last step. */
+static bool is_made(const struct job *job, const struct vt_snapshots *line, const char *name)
+{
+	const struct vt_snapshot *made = vt_snapshots_find(line, name);
+	return job_resumed_phase(job) && made && made->time &&
+	       strcmp(job->earlier.job.snapshot, job->record.job.snapshot) == 0;
+}
+
+static enum exit_code tidy(struct disks *d)
+{
+	if (d->dom && disks_refresh(d) != EX_DONE)
+		return EX_FAILED;
+	return snapshot_tidy(d);
+}
+
+enum exit_code snapshot_take(struct disks *d, const struct snapshot_order *order)
+{
+	char title[VT_SNAPSHOT_TEXT];
 	struct job *job = &d->job;
 	struct vt_fail fail = {};
-	struct taking t = {.may_freeze = may_freeze};
-	const struct vt_snapshot old = snapshot_of(&d->job.conf, d->job.conf.directory);
-	job->awaits_status = true;
-	if (old.time && job_resumed_phase(job)) {
-		job_print(job, "the snapshot is made");
+	struct snapshot_line line;
+	struct taking t = {.may_freeze = order->may_freeze};
+	struct vt_snapshot *wanted = &t.label.shown;
+	g_strlcpy(wanted->name, order->name ? order->name : VT_SNAPSHOT_UNNAMED,
+		  sizeof wanted->name);
+	g_strlcpy(wanted->note, order->note, sizeof wanted->note);
+	if (order->name)
+		g_strlcpy(job->record.job.snapshot, order->name, sizeof job->record.job.snapshot);
+	if (snapshot_need_line(job, &line) != EX_DONE)
+		return EX_FAILED;
+	if (is_made(job, &line.shown, wanted->name)) {
+		job_print(job, "the %s is made", vt_snapshot_title(&line.shown, wanted, title));
 		return EX_DONE;
 	}
-	if (old.time)
-		return refuse_second(d, &old);
-	if (snapshot_check_no_libvirt_snapshots(job, &d->job.conf, d->job.conf.directory) !=
-	    EX_DONE)
+	if (check_line(job, &line.shown, order->name) != EX_DONE)
 		return EX_FAILED;
-	if (old.unfinished) {
+	if (count_whole(&line.shown) < line.shown.count) {
 		job_print(job, "removing what an interrupted command has left of a snapshot");
-		if (snapshot_merge(d, VT_SNAPSHOT_TAKING) != EX_DONE || disks_refresh(d) != EX_DONE)
+		if (tidy(d) != EX_DONE)
 			return EX_FAILED;
 	}
 	job->changed = false;
@@ -275,29 +407,9 @@ static enum exit_code check_and_take(struct disks *d, bool may_freeze)
 	int rc = take(d, &t, &fail);
 	free(t.request);
 	if (rc < 0) {
-		job->changed =
-		    disks_refresh(d) != EX_DONE || snapshot_merge(d, VT_SNAPSHOT_TAKING) != EX_DONE;
+		job->changed = tidy(d) != EX_DONE;
 		return job_fail(job, "%s", fail.text);
 	}
-	const char *kind =
-	    t.frozen ? "with frozen file systems"
-		     : "as after a power cut, because no guest agent has frozen the file systems";
-	vt_unit_log_add_unless_repeated(VT_UNIT_LOG(d->job.conf.name),
-					VT_WORD("a snapshot is made, %s", kind));
-	job_print(job,
-		  "the snapshot is made, %s. It grows on both hosts until you delete it.\n  to go "
-		  "back to it: %s\n  to delete it:     %s",
-		  kind, VT_SHELL("vmtwin", "revert", d->job.conf.name),
-		  VT_SHELL("vmtwin", "snapshot", d->job.conf.name, "--delete"));
+	report(d, &t);
 	return EX_DONE;
-}
-
-enum exit_code snapshot_take(struct disks *d)
-{
-	return check_and_take(d, true);
-}
-
-enum exit_code snapshot_take_unfrozen(struct disks *d)
-{
-	return check_and_take(d, false);
 }

@@ -5,11 +5,11 @@
 
 #include "monitoring/status/site.h"
 
-/* Prints a line for each unit that has a snapshot. Returns their number. */
+/* Prints a line for each snapshot of each unit. Returns their number. */
 unsigned status_print_snapshots(FILE *out, const struct status_list *list);
-/* Adds the key "snapshot" to a unit's object, if the unit has one. */
+/* Adds the keys "snapshot" and "snapshots" to a unit's object, if the unit has any. */
 void status_json_snapshot(struct json_object *to, const struct status_unit *unit);
-/* Returns the snapshot as a host with an up-to-date copy reports it. */
-const struct vt_snapshot *status_snapshot_of(const struct status_unit *unit);
+/* Returns the snapshots as a host with an up-to-date copy reports them. */
+const struct vt_snapshots *status_snapshots_of(const struct status_unit *unit);
 
 #endif

@@ -36,13 +36,14 @@ void vm_disks_set_image(xmlNode *disk, const char *image, const char *format)
 	vt_xml_drop(vt_xml_child(disk, "backingStore"));
 }
 
-void vm_disks_set_base(xmlNode *disk, const char *image, const char *format)
+xmlNode *vm_disks_set_base(xmlNode *disk, const char *image, const char *format)
 {
 	vt_xml_drop(vt_xml_child(disk, "backingStore"));
 	xmlNode *base = xmlNewChild(disk, NULL, (const xmlChar *)"backingStore", NULL);
 	vt_xml_set(base, "type", "file");
 	vt_xml_set(xmlNewChild(base, NULL, (const xmlChar *)"format", NULL), "type", format);
 	vt_xml_set(xmlNewChild(base, NULL, (const xmlChar *)"source", NULL), "file", image);
+	return base;
 }
 
 /* Moves the child with this name, if there is one, to the end of `to`. */
@@ -53,6 +54,12 @@ static void move_child(xmlNode *from, const char *name, xmlNode *to)
 		return;
 	xmlUnlinkNode(child);
 	xmlAddChild(to, child);
+}
+
+void vm_disks_drop_base(xmlNode *base)
+{
+	move_child(base, "backingStore", base->parent);
+	vt_xml_drop(base);
 }
 
 /* This attribute of the source is about the whole disk. */
@@ -113,6 +120,13 @@ bool vm_disks_free_target(const struct def_vm *def, const struct def_vm *other, 
 		if (!def_disk(def, target) && !def_disk(other, target))
 			return true;
 	return false;
+}
+
+void vm_disks_set_domain(xmlDoc *doc, const char *name)
+{
+	xmlNode *node = vt_xml_child(xmlDocGetRootElement(doc), "name");
+	xmlNodeSetContent(node, NULL);
+	xmlNodeAddContent(node, (const xmlChar *)name);
 }
 
 char *vm_disks_format_xml(xmlDoc *doc)

@@ -9,8 +9,10 @@
 
 /* Makes a <disk> use this image file, and drops its recorded backing and data files. */
 void vm_disks_set_image(xmlNode *disk, const char *image, const char *format);
-/* Makes a <disk> name the image that its top image is based on. */
-void vm_disks_set_base(xmlNode *disk, const char *image, const char *format);
+/* Makes a <disk> or <backingStore> name the image that it is based on. Returns that element. */
+xmlNode *vm_disks_set_base(xmlNode *disk, const char *image, const char *format);
+/* Takes a <backingStore> out of its chain. The layers below it stay. */
+void vm_disks_drop_base(xmlNode *base);
 /*
  * Puts a qcow2 overlay on a <disk>. As in libvirt's snapshots, the old source moves into a
  * <backingStore> with all that belongs to it, such as its labels and its encryption.
@@ -24,6 +26,8 @@ void vm_disks_bypass_cache(xmlNode *disk);
 /* Finds a name on the bus that neither definition has. Returns false if all 26 are taken. */
 bool vm_disks_free_target(const struct def_vm *def, const struct def_vm *other, const char *bus,
 			  char target[VM_TARGET_TEXT]);
+/* Sets the name of the domain in a definition. */
+void vm_disks_set_domain(xmlDoc *doc, const char *name);
 /* Returns the document as text, which the caller frees, or NULL if out of memory. */
 char *vm_disks_format_xml(xmlDoc *doc);
 /* Does the same for one element, such as a <disk>. The caller frees the text with g_free(). */

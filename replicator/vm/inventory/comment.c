@@ -1,11 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "vm/inventory/comment.h"
 
-#include <stdlib.h>
-
 #include "base/os/clock.h"
 #include "base/os/dir.h"
-#include "base/os/read_file.h"
 #include "base/text/shell.h"
 #include "vm/files/snapshot_names.h"
 #include "vm/inventory/follow.h"
@@ -104,11 +101,11 @@ static struct inventory_layer *chain_of(struct inventory *inventory, struct imag
 
 static bool is_lost_overlay(struct images *images, const struct inventory_layer *layer)
 {
-	return g_str_has_prefix(vm_file_name(layer->path), SNAPSHOT_OVERLAY_PREFIX) &&
-	       !images_get(images, layer->path);
+	char folder[SNAPSHOT_FOLDER_MAX];
+	return snapshot_folder_of_overlay(layer->path, folder) && !images_get(images, layer->path);
 }
 
-/* A revert deletes the overlays first. The snapshot's definition still names their bases. */
+/* A revert deletes the overlays first. The first snapshot's definition still names their bases. */
 static struct inventory_layer *base_in_snapshot(struct inventory *inventory, struct images *images,
 						const char *target)
 {
@@ -129,7 +126,9 @@ static struct inventory_disk *disk_of(struct inventory *inventory, struct images
 {
 	struct inventory_disk *disk = inventory_new_disk(inventory, line->target);
 	disk->top = chain_of(inventory, images, line->image, line->format);
-	if (disk->top && is_lost_overlay(images, disk->top))
+	if (disk->top && is_lost_overlay(images, disk->top) &&
+	    g_str_has_prefix(vm_file_name(line->image), SNAPSHOT_DIR "-") &&
+	    !inventory_disk_with(inventory, line->image))
 		disk->top->below = base_in_snapshot(inventory, images, line->target);
 	if (line->outside[0]) {
 		struct inventory_layer *outside = inventory_new_layer(inventory, line->outside, "");
@@ -174,15 +173,13 @@ static void follow_comment(struct inventory *inventory, struct images *images,
 /* ---- from the names of a snapshot's files ---------------------------------------------------- */
 
 /* Nothing but its time says whether an image has been written to since such a snapshot. */
-static bool is_as_old_as_snapshot(struct images *images, const char *path)
+static bool is_as_old_as(struct images *images, const char *path,
+			 const struct snapshot_label *snapshot)
 {
-	char time[32];
 	const struct image *image = images_get(images, path);
-	const char *file = VT_WORD("%s/" SNAPSHOT_DIR "/" SNAPSHOT_TIME, images->where->at);
-	if (!image || vt_read_file(file, time, sizeof time, NULL) != 0)
-		return false;
-	int64_t written_s = image->stamp.written_ns / (int64_t)VT_NS_PER_S;
-	return written_s - CLOCKS_DIFFER_S <= strtoll(time, NULL, 10);
+	return image && snapshot->shown.time &&
+	       image->stamp.written_ns / (int64_t)VT_NS_PER_S - CLOCKS_DIFFER_S <=
+		   snapshot->shown.time;
 }
 
 static struct inventory_disk *add_detached(struct inventory *inventory, struct images *images,
@@ -198,18 +195,19 @@ static struct inventory_disk *add_detached(struct inventory *inventory, struct i
 }
 
 /* Returns true if the inventory did not know the layer as an overlay of vmtwin's. */
-static bool take_layer(struct images *images, struct inventory_layer *layer, unsigned snapshot)
+static bool take_layer(struct images *images, struct inventory_layer *layer,
+		       const struct snapshot_label *snapshot)
 {
 	if (layer->made_for || !layer->below)
 		return false;
-	layer->made_for = snapshot;
-	if (is_as_old_as_snapshot(images, layer->below->path))
-		layer->below->keeps = snapshot;
+	layer->made_for = snapshot->number;
+	if (is_as_old_as(images, layer->below->path, snapshot))
+		layer->below->keeps = snapshot->number;
 	return true;
 }
 
 static bool take_overlay(struct inventory *inventory, struct images *images,
-			 const struct image *overlay, unsigned snapshot)
+			 const struct image *overlay, const struct snapshot_label *snapshot)
 {
 	struct inventory_disk *disk = inventory_disk_with(inventory, overlay->path);
 	const struct inventory_disk *of_base = inventory_disk_with(inventory, overlay->base);
@@ -217,7 +215,8 @@ static bool take_overlay(struct inventory *inventory, struct images *images,
 	if (!disk && former && former->made_for)
 		return false;
 	if (!disk && of_base) {
-		inventory_add_former(inventory, overlay->path, snapshot, INVENTORY_ABANDONED)
+		inventory_add_former(inventory, overlay->path, snapshot->number,
+				     INVENTORY_ABANDONED)
 		    ->disk = of_base->id;
 		return true;
 	}
@@ -226,22 +225,61 @@ static bool take_overlay(struct inventory *inventory, struct images *images,
 	return take_layer(images, inventory_layer_in(disk, overlay->path), snapshot);
 }
 
-static void take_snapshot(struct inventory *inventory, struct images *images)
+/* A file that has the name of an overlay, and the snapshot that this name tells. */
+struct named {
+	const char *path;
+	struct snapshot_label snapshot;
+};
+
+static void add_named(GArray *all, struct inventory *inventory, const struct images *images,
+		      const char *path)
 {
-	bool found = false;
-	VT_DIR_EACH (entry, images->where->at) {
-		const struct image *overlay = NULL;
-		if (g_str_has_prefix(entry.name, SNAPSHOT_OVERLAY_PREFIX))
-			overlay = images_get(images, VT_WORD("%s/%s", images->where->directory,
-							     entry.name));
-		if (overlay && overlay->base)
-			found |=
-			    take_overlay(inventory, images, overlay, inventory->last_snapshot + 1);
-	}
+	char folder[SNAPSHOT_FOLDER_MAX];
+	if (!snapshot_folder_of_overlay(path, folder))
+		return;
+	struct named one = {.path = inventory_text(inventory, path)};
+	snapshot_read_label(images->where->at, folder, &one.snapshot, NULL);
+	inventory->last_snapshot = MAX(inventory->last_snapshot, one.snapshot.number);
+	g_array_append_val(all, one);
+}
+
+/* The chain of a detached disk is found from its top. */
+static int newest_first(const void *a, const void *b)
+{
+	const struct named *one = a, *other = b;
+	return (one->snapshot.number < other->snapshot.number) -
+	       (one->snapshot.number > other->snapshot.number);
+}
+
+static bool take_named(struct inventory *inventory, struct images *images, const struct named *one)
+{
+	const struct image *overlay = images_get(images, one->path);
+	const struct inventory_disk *disk = inventory_disk_with(inventory, one->path);
+	if (overlay)
+		return overlay->base && take_overlay(inventory, images, overlay, &one->snapshot);
+	return disk && take_layer(images, inventory_layer_in(disk, one->path), &one->snapshot);
+}
+
+/* A snapshot without a label is from release 0.5.0, and newer than any with one. */
+static void take_snapshots(struct inventory *inventory, struct images *images)
+{
+	g_autoptr(GArray) all = g_array_new(false, false, sizeof(struct named));
+	VT_DIR_EACH (entry, images->where->at)
+		add_named(all, inventory, images,
+			  VT_WORD("%s/%s", images->where->directory, entry.name));
 	for (const struct inventory_disk *disk = inventory->disks; disk; disk = disk->next)
 		if (is_lost_overlay(images, disk->top))
-			found |= take_layer(images, disk->top, inventory->last_snapshot + 1);
-	inventory->last_snapshot += found;
+			add_named(all, inventory, images, disk->top->path);
+	const unsigned next = inventory->last_snapshot + 1;
+	for (unsigned i = 0; i < all->len; i++)
+		if (!g_array_index(all, struct named, i).snapshot.number)
+			g_array_index(all, struct named, i).snapshot.number = next;
+	g_array_sort(all, newest_first);
+	for (unsigned i = 0; i < all->len; i++) {
+		const struct named *one = &g_array_index(all, struct named, i);
+		if (take_named(inventory, images, one) && one->snapshot.number == next)
+			inventory->last_snapshot = next;
+	}
 }
 
 void inventory_derive(struct inventory *inventory, struct images *images,
@@ -249,7 +287,7 @@ void inventory_derive(struct inventory *inventory, struct images *images,
 {
 	if (comment->host[0])
 		follow_comment(inventory, images, comment);
-	take_snapshot(inventory, images);
+	take_snapshots(inventory, images);
 	inventory->generation = MAX(inventory->generation, comment->generation);
 	inventory->derived = true;
 }

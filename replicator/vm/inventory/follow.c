@@ -72,6 +72,31 @@ static void spoil(struct inventory_disk *disk, const struct inventory_layer *cha
 		layer->keeps = 0;
 }
 
+static const char *path_above(const struct inventory_disk *disk,
+			      const struct inventory_layer *layer)
+{
+	const struct inventory_layer *above = inventory_layer_above(disk, layer);
+	return above ? above->path : "";
+}
+
+/* Returns true if vmtwin was merging a layer of `old`, and its base now has its place. */
+static bool is_merged(const struct inventory_layer *layer, const struct inventory_disk *old,
+		      const struct inventory_disk *disk)
+{
+	if (!layer || !layer->merging || inventory_layer_in(disk, layer->path))
+		return false;
+	const struct inventory_layer *base = inventory_layer_in(disk, layer->below->path);
+	return base && same(path_above(disk, base), path_above(old, layer));
+}
+
+/* A merge of the top image must begin again once the guest may have written to that. */
+static bool is_still_merging(const struct following *f, const struct inventory_disk *disk,
+			     const struct inventory_layer *layer, const struct inventory_layer *was)
+{
+	return was->merging && layer->below && same(layer->below->path, was->below->path) &&
+	       (layer != disk->top || f->seen->ended);
+}
+
 static void inherit_layers(const struct following *f, struct inventory_disk *disk,
 			   const struct inventory_disk *old)
 {
@@ -80,8 +105,10 @@ static void inherit_layers(const struct following *f, struct inventory_disk *dis
 		const struct inventory_former *former =
 		    inventory_former_at(f->inventory, layer->path);
 		if (was) {
+			const struct inventory_layer *above = inventory_layer_above(old, was);
 			layer->made_for = was->made_for;
-			layer->keeps = was->keeps;
+			layer->keeps = is_merged(above, old, disk) ? above->keeps : was->keeps;
+			layer->merging = is_still_merging(f, disk, layer, was);
 			if (!has_same_data(f, old, was))
 				spoil(disk, layer);
 			/* No job has written to a layer that still keeps a snapshot. */
@@ -123,12 +150,22 @@ static void judge_layers(const struct following *f, struct inventory_disk *disk)
 	}
 }
 
-static void stamp_layers(const struct following *f, struct inventory_disk *disk, bool in_use)
+/* The images were read before the sighting, and so perhaps before QEMU has ended its merge. */
+static bool is_in_merge(const struct inventory_disk *disk, const struct inventory_disk *old,
+			const struct inventory_layer *layer, bool in_use)
+{
+	const struct inventory_layer *was = inventory_layer_in(old, layer->path);
+	return inventory_is_in_merge(disk, layer) ||
+	       (in_use && was && !old->top->merging && inventory_is_in_merge(old, was));
+}
+
+static void stamp_layers(const struct following *f, struct inventory_disk *disk,
+			 const struct inventory_disk *old, bool in_use)
 {
 	for (struct inventory_layer *layer = disk->top; layer; layer = layer->below) {
 		const struct image *image = NULL;
 		bool is_written = in_use && (layer == disk->top || same(layer->path, disk->job));
-		if (layer->in_unit && !is_written)
+		if (layer->in_unit && !is_written && !is_in_merge(disk, old, layer, in_use))
 			image = images_get(f->images, layer->path);
 		layer->stamp = image ? image->stamp : (struct image_stamp){};
 		layer->opened &= in_use && layer != disk->top;
@@ -140,7 +177,7 @@ static enum inventory_fate fate_of(const struct inventory_layer *layer,
 				   const struct inventory_disk *disk)
 {
 	bool has_switched = same(disk->top->path, old->job);
-	if (has_switched && old->own_job && layer == old->top)
+	if ((has_switched && old->own_job && layer == old->top) || is_merged(layer, old, disk))
 		return INVENTORY_MERGED;
 	if (has_switched || inventory_layer_in(disk, old->top->path))
 		return INVENTORY_SUPERSEDED;
@@ -210,6 +247,15 @@ static void keep_way_back(const struct following *f, struct inventory_disk *disk
 
 /* ---- the disks ------------------------------------------------------------------------------- */
 
+/* An image that is gone no longer names its base. */
+static void complete_chain(const struct inventory_disk *disk, const struct inventory_disk *old)
+{
+	struct inventory_layer *lowest = inventory_layer_above(disk, NULL);
+	const struct inventory_layer *was = inventory_layer_in(old, lowest->path);
+	if (lowest->missing && was && same(disk->top->path, old->top->path))
+		lowest->below = was->below;
+}
+
 static void follow_disk(const struct following *f, struct inventory_disk *disk)
 {
 	const struct inventory_disk *old = with_id(f->inventory->disks, disk->id);
@@ -217,13 +263,11 @@ static void follow_disk(const struct following *f, struct inventory_disk *disk)
 		disk->id = ++f->inventory->last_disk;
 	disk->attached = true;
 	disk->redefined = !f->seen->ended && !inventory_is_wanted(f->seen->wants, disk->top->path);
-	/* An image that is gone no longer names its base. */
-	if (old && disk->top->missing && !disk->top->below && same(disk->top->path, old->top->path))
-		disk->top->below = old->top->below;
+	complete_chain(disk, old);
 	inherit_layers(f, disk, old);
 	begin_snapshots(f, disk);
 	judge_layers(f, disk);
-	stamp_layers(f, disk, !f->seen->ended);
+	stamp_layers(f, disk, old, !f->seen->ended);
 	find_outside(disk, old);
 	keep_way_back(f, disk, old);
 	if (old)
@@ -235,8 +279,10 @@ static bool is_worth_keeping(const struct following *f, const struct inventory_d
 {
 	if (disk->outside[0] || (disk->top->below && images_get(f->images, disk->top->path)))
 		return true;
-	/* A revert does not need the overlay. */
+	/* A revert does not need the overlays above the snapshot. */
 	const struct inventory_layer *base = disk->top->below;
+	while (base && base->below && !images_get(f->images, base->path))
+		base = base->below;
 	for (const struct inventory_disk *seen = f->seen->disks; base && seen; seen = seen->next)
 		if (seen != disk && inventory_layer_in(seen, base->path))
 			return false;
@@ -247,7 +293,7 @@ static bool is_worth_keeping(const struct following *f, const struct inventory_d
 static void detach(const struct following *f, struct inventory_disk *disk)
 {
 	if (disk->attached && f->inventory->running)
-		stamp_layers(f, disk, false);
+		stamp_layers(f, disk, NULL, false);
 	disk->attached = disk->redefined = disk->own_job = false;
 	disk->job = "";
 	if (!f->seen->ended)

@@ -72,6 +72,22 @@ void inventory_begin_merge(struct inventory_disk *disk)
 	base->keeps = 0;
 }
 
+bool inventory_is_in_merge(const struct inventory_disk *disk, const struct inventory_layer *layer)
+{
+	const struct inventory_layer *above = inventory_layer_above(disk, layer);
+	return layer->merging || (above && above->merging) ||
+	       (layer->below && layer->below->merging);
+}
+
+void inventory_begin_idle_merge(const struct inventory_disk *disk, struct inventory_layer *overlay)
+{
+	overlay->merging = true;
+	overlay->below->keeps = 0;
+	for (struct inventory_layer *layer = disk->top; layer; layer = layer->below)
+		if (inventory_is_in_merge(disk, layer))
+			layer->stamp = (struct image_stamp){};
+}
+
 /* ---- finding entries ------------------------------------------------------------------------- */
 
 struct inventory_layer *inventory_layer_in(const struct inventory_disk *disk, const char *path)
@@ -80,6 +96,15 @@ struct inventory_layer *inventory_layer_in(const struct inventory_disk *disk, co
 	while (layer && strcmp(layer->path, path) != 0)
 		layer = layer->below;
 	return layer;
+}
+
+struct inventory_layer *inventory_layer_above(const struct inventory_disk *disk,
+					      const struct inventory_layer *layer)
+{
+	struct inventory_layer *above = disk->top;
+	while (above && above->below != layer)
+		above = above->below;
+	return above;
 }
 
 struct inventory_disk *inventory_disk_with(const struct inventory *inventory, const char *path)

@@ -20,8 +20,13 @@ struct inventory_layer {
 	unsigned keeps;
 	bool opened; /* a block job has had this lower layer, so QEMU may write when it closes it */
 	/*
-	 * How it was last seen, if it is in the unit. It is all zero while QEMU is known to write
-	 * to it.
+	 * vmtwin commits this overlay into its base, and the guest does not write to it. That
+	 * leaves the data which the guest sees through it as it is.
+	 */
+	bool merging;
+	/*
+	 * How it was last seen, if it is in the unit. It is all zero while QEMU or a merge is known
+	 * to write to it.
 	 */
 	struct image_stamp stamp;
 	/* Only for inventory_follow(): */
@@ -108,6 +113,8 @@ struct inventory_former *inventory_add_former(struct inventory *inventory, const
 
 /* Each of these returns NULL if there is no such entry. */
 struct inventory_layer *inventory_layer_in(const struct inventory_disk *disk, const char *path);
+struct inventory_layer *inventory_layer_above(const struct inventory_disk *disk,
+					      const struct inventory_layer *layer);
 struct inventory_disk *inventory_disk_with(const struct inventory *inventory, const char *path);
 struct inventory_disk *inventory_disk_at(const struct inventory *inventory, const char *target);
 struct inventory_former *inventory_former_at(const struct inventory *inventory, const char *path);
@@ -120,6 +127,11 @@ bool inventory_is_wanted(const struct inventory_want *wants, const char *path);
 
 /* Records that vmtwin is about to commit the disk's top image into the one below it. */
 void inventory_begin_merge(struct inventory_disk *disk);
+/* Does the same for a layer that no guest writes to: a lower one, or any of a VM that is off. */
+void inventory_begin_idle_merge(const struct inventory_disk *disk, struct inventory_layer *overlay);
+/* Returns true if such a merge may write to the layer: to its base, itself, or the head above it.
+ */
+bool inventory_is_in_merge(const struct inventory_disk *disk, const struct inventory_layer *layer);
 
 /* Returns true if the layer has a stamp, and its file has another one now. */
 bool inventory_has_changed(const struct inventory_layer *layer, struct images *images);

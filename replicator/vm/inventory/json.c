@@ -75,6 +75,7 @@ static void put_disk(const struct coding *c, struct json_object *to,
 		put_number(entry, "made_for", layer->made_for);
 		put_number(entry, "keeps", layer->keeps);
 		put_flag(entry, "opened", layer->opened);
+		put_flag(entry, "merging", layer->merging);
 		put_stamp(entry, layer->stamp);
 	}
 }
@@ -196,6 +197,7 @@ static void take_layer(struct coding *c, const struct json_object *from)
 	layer->made_for = get_count(c, from, "made_for");
 	layer->keeps = get_count(c, from, "keeps");
 	layer->opened = vt_json_get_bool(from, "opened");
+	layer->merging = vt_json_get_bool(from, "merging") && disk->top; /* it has a base */
 	layer->stamp = get_stamp(from);
 	layer->in_unit = vt_path_inside(layer->path, c->directory);
 	layer->below = disk->top;

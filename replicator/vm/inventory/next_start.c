@@ -5,17 +5,7 @@
 
 #include "vm/disks/disks.h"
 #include "base/text/shell.h"
-
-/* Returns the layer below the disk's top that the XML names with this path, or NULL. */
-static const struct def_image *named_below(const struct records *r, const struct def_disk *disk,
-					   const char *path)
-{
-	const struct def_image *image = disk->image.below;
-	while (image &&
-	       (!image->file[0] || strcmp(vt_layers_locate(r->where, image->file).path, path) != 0))
-		image = image->below;
-	return image;
-}
+#include "vm/inventory/chain.h"
 
 /* Puts the images above `base`, up to `image`, on the disk. The lowest comes first. */
 static void stack(const struct records *r, xmlNode *disk, const char *base, const char *image)
@@ -34,7 +24,7 @@ void records_enter_image(const struct records *r, const struct def_disk *disk, c
 	alone.next = NULL;
 	struct vt_walk walk = {.where = r->where, .disk = &alone};
 	const struct vt_layer *top = vt_layers_next(&walk);
-	const struct def_image *lower = named_below(r, disk, image);
+	const struct def_image *lower = records_named_below(r, disk, image);
 	if (lower)
 		vm_disks_drop_overlays(disk->image.node, lower->node);
 	else if (top && top->path[0] && images_is_below(r->images, top->path, image))
@@ -90,6 +80,17 @@ static char *text_of(const struct def_vm *def)
 	return xml;
 }
 
+/* def has the values of xml. */
+static char *with_aligned_chains(const struct records *r, const struct def_vm *def, const char *xml)
+{
+	bool changed = false;
+	for (const struct inventory_want *want = r->wants; want; want = want->next)
+		changed |= records_align_chain(r, def_disk(def, want->target), want->image);
+	if (changed)
+		return text_of(def);
+	return g_strdup(xml);
+}
+
 char *records_choose(struct records *r, const char *xml, enum records_occasion occasion,
 		     struct vt_fail *fail)
 {
@@ -108,9 +109,11 @@ char *records_choose(struct records *r, const char *xml, enum records_occasion o
 				    want->image_format);
 		changed = true;
 	}
-	if (changed)
-		return text_of(&def);
-	return g_strdup(xml);
+	if (!changed)
+		return with_aligned_chains(r, &def, xml);
+	g_autofree char *entered = text_of(&def);
+	DEF_AUTO struct def_vm chosen = def_read(entered);
+	return with_aligned_chains(r, &chosen, entered);
 }
 
 char *records_as_files(const struct records *r, const char *xml)

@@ -65,6 +65,7 @@ char *job_record_encode(const struct job_record *record)
 	vt_json_bool(json, "shared", record->job.shared);
 	if (record->snapshot)
 		vt_json_number(json, "snapshot", (uint64_t)record->snapshot);
+	put_text(json, "snapshot_name", record->job.snapshot);
 	put_text(json, "image", record->image);
 	put_text(json, "uuid", record->uuid);
 	put_text(json, "disk", record->disk);
@@ -100,6 +101,8 @@ static void take_members(struct job_record *record, const struct json_object *js
 	record->starts = vt_json_get_bool(json, "starts");
 	record->job.shared = vt_json_get_bool(json, "shared");
 	record->snapshot = get_time(json, "snapshot");
+	vt_text_line(record->job.snapshot, sizeof record->job.snapshot,
+		     vt_json_get_text(json, "snapshot_name"));
 	GET_TEXT(record->image, json, "image");
 	GET_TEXT(record->uuid, json, "uuid");
 	GET_TEXT(record->disk, json, "disk");

@@ -11,7 +11,6 @@
 #include "base/os/spawn.h"
 #include "base/text/shell.h"
 #include "vm/disks/restoring.h"
-#include "vm/files/snapshot_names.h"
 #include "vm/unit/dirs.h"
 
 #define QEMU_IMG_MS 120000
@@ -24,17 +23,31 @@ bool snapshot_covers(const struct def_disk *disk)
 
 /* ---- making them ----------------------------------------------------------------------------- */
 
-struct snapshot_overlay *snapshot_plan_overlay(const struct records *r, const struct vt_layer *top)
+struct snapshot_overlay *snapshot_plan_overlay(const struct records *r,
+					       const struct snapshot_label *snapshot,
+					       const char *target, const char *base,
+					       const char *format)
 {
 	struct inventory *inventory = r->inventory;
 	struct snapshot_overlay *overlay = inventory_alloc(inventory, sizeof *overlay);
-	const char *path = VT_WORD("%s/" SNAPSHOT_OVERLAY_PREFIX "%s-%08" PRIx32 ".qcow2",
-				   r->where.directory, top->target, (uint32_t)vt_random_u64());
-	overlay->target = inventory_text(inventory, top->target);
+	const char *path = VT_WORD("%s/%s-%s-%08" PRIx32 ".qcow2", r->where.directory,
+				   snapshot->folder, target, (uint32_t)vt_random_u64());
+	overlay->target = inventory_text(inventory, target);
 	overlay->path = inventory_text(inventory, path);
-	overlay->base = inventory_text(inventory, top->path);
-	overlay->base_format = inventory_text(inventory, top->format[0] ? top->format : "raw");
+	overlay->base = inventory_text(inventory, base);
+	overlay->base_format = inventory_text(inventory, format[0] ? format : "raw");
 	return overlay;
+}
+
+/* A relative name stays right in a backup and in a view. */
+const char *snapshot_name_of_base(const struct records *r, const char *above, const char *base)
+{
+	g_autofree char *folder = g_path_get_dirname(above);
+	if (!vt_path_inside(base, folder))
+		return base;
+	const char *name = base + strlen(folder) + 1;
+	/* QEMU would take what is before a colon for a protocol. */
+	return inventory_text(r->inventory, VT_WORD("%s%s", strchr(name, ':') ? "./" : "", name));
 }
 
 /* Runs `qemu-img create` for a file that only root can read. Returns false with its words in said.
@@ -68,7 +81,6 @@ static void end_draft(const struct records *r, const char *draft)
 	rmdir(VT_WORD("%s/" VM_UNUSED_DIR, r->where.directory)); /* only if it is empty */
 }
 
-/* The name of the base is relative, so that it stays right in a backup and in a view. */
 static int make_overlay(const struct records *r, const struct snapshot_overlay *overlay,
 			const char *draft, struct vt_fail *fail)
 {
@@ -78,9 +90,7 @@ static int make_overlay(const struct records *r, const struct snapshot_overlay *
 	if (rc < 0)
 		return vt_fail(fail, rc, "cannot read the size of %s: %s", overlay->base,
 			       strerror(-rc));
-	const char *name = overlay->base + strlen(r->where.directory) + 1;
-	/* QEMU would take what is before a colon for a protocol. */
-	const char *base = VT_WORD("%s%s", strchr(name, ':') ? "./" : "", name);
+	const char *base = snapshot_name_of_base(r, overlay->path, overlay->base);
 	if (!create_image(ARGV("/usr/bin/qemu-img", "create", "-q", "-f", "qcow2", "-u", "-b", base,
 			       "-F", overlay->base_format, draft, VT_WORD("%" PRIu64, bytes)),
 			  said))
@@ -113,22 +123,13 @@ int snapshot_make_overlays(struct records *r, const struct snapshot_overlay *ove
 
 /* ---- merging them ---------------------------------------------------------------------------- */
 
-struct inventory_disk *snapshot_disk_to_merge(const struct records *r)
-{
-	for (struct inventory_disk *disk = r->inventory->disks; disk; disk = disk->next)
-		for (const struct inventory_layer *layer = disk->top; layer; layer = layer->below)
-			if (disk->attached && layer->made_for)
-				return disk;
-	return NULL;
-}
-
 /* In the worst case, everything written since the snapshot fills holes of the base. */
-uint64_t snapshot_growth_of_base(const struct records *r, const struct inventory_disk *disk)
+uint64_t snapshot_growth_of_base(const struct records *r, const struct inventory_layer *layer)
 {
 	struct stat top, below;
 	uint64_t disk_bytes;
-	const struct vt_layer overlay = vt_layers_locate(r->where, disk->top->path);
-	const struct vt_layer base = vt_layers_locate(r->where, disk->top->below->path);
+	const struct vt_layer overlay = vt_layers_locate(r->where, layer->path);
+	const struct vt_layer base = vt_layers_locate(r->where, layer->below->path);
 	if (stat(overlay.now, &top) != 0)
 		return 0;
 	uint64_t written = (uint64_t)top.st_blocks * 512;

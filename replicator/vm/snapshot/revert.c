@@ -5,125 +5,71 @@
 #include <unistd.h>
 
 #include "base/os/clock.h"
-#include "base/text/shell.h"
 #include "vm/definition/genid.h"
 #include "vm/disks/disks.h"
 #include "vm/disks/spare.h"
-#include "vm/files/file.h"
-#include "vm/inventory/next_start.h"
 #include "vm/snapshot/files.h"
-
-struct planning {
-	struct records *r;
-	const struct def_vm *present; /* the unit's definition; it may be unusable */
-	struct snapshot_revert *plan;
-	unsigned given_up;
-	struct vt_fail *fail;
-};
+#include "vm/snapshot/state.h"
+#include "vm/unit/dirs.h"
 
 /* ---- the plan -------------------------------------------------------------------------------- */
 
-/* A person may have left the disk out of snapshots since this one was made. */
-static bool is_left_out_now(const struct planning *p, const struct inventory_disk *disk)
+/* Ends the list with NULL, and lets it last as long as the records. */
+static const char **keep_list(const struct records *r, const GPtrArray *list)
 {
-	for (const struct inventory_want *want = records_wants(p->r, p->present); want;
-	     want = want->next)
-		if (inventory_layer_in(disk, want->path))
-			return def_disk(p->present, want->target)->no_snapshot;
-	return false;
+	const char **kept = inventory_alloc(r->inventory, (list->len + 1) * sizeof *kept);
+	for (unsigned i = 0; i < list->len; i++)
+		kept[i] = list->pdata[i];
+	return kept;
 }
 
-static const struct inventory_layer *overlay_on(const struct inventory_disk *disk,
-						const struct inventory_layer *base)
+/* An overlay of another program stays, because vmtwin deletes only its own. */
+static void plan_overlays(const struct records *r, const struct snapshot_label *label,
+			  const struct snapshot_image *image, const struct def_vm *def,
+			  struct snapshot_revert *plan)
 {
-	const struct inventory_layer *layer = disk->top;
-	while (layer->below != base)
-		layer = layer->below;
-	return layer;
+	g_autoptr(GPtrArray) given_up = g_ptr_array_new();
+	for (; image; image = image->next) {
+		struct snapshot_overlay *overlay =
+		    snapshot_plan_overlay(r, label, image->target, image->layer->path,
+					  image->format);
+		overlay->next = plan->overlays;
+		plan->overlays = overlay;
+		vm_disks_add_overlay(def_disk(def, image->target)->image.node, overlay->path);
+		for (const struct inventory_layer *layer = image->disk->top; layer != image->layer;
+		     layer = layer->below)
+			if (layer->made_for)
+				g_ptr_array_add(given_up, (char *)layer->path);
+	}
+	plan->given_up = keep_list(r, given_up);
 }
 
-static int take_back(struct planning *p, const struct vt_layer *top,
-		     const struct inventory_disk *disk)
+static const char **newer_folders(const struct records *r, const struct snapshot_line *line,
+				  const struct snapshot_label *label)
 {
-	const struct inventory_layer *base = inventory_layer_in(disk, top->path);
-	if (top->place != VT_IN_UNIT || top->error != 0)
-		return vt_fail(p->fail, -ENOENT, "the snapshot needs %s, which is not in the unit",
-			       top->name);
-	if (!disk || !base)
-		return vt_fail(p->fail, -ESTALE,
-			       "disk %s is no longer based on %s, so there is no way back to the "
-			       "snapshot; see `%s`",
-			       top->target, top->path, VT_SHELL("vmtwin", "backup", "--list"));
-	if (base == disk->top || !inventory_has_snapshot(p->r->inventory, disk, base, p->r->images))
-		return vt_fail(p->fail, -ESTALE,
-			       "%s has been written to since the snapshot, so there is no way back "
-			       "to that; see `%s`",
-			       top->path, VT_SHELL("vmtwin", "backup", "--list"));
-	struct snapshot_overlay *overlay = snapshot_plan_overlay(p->r, top);
-	overlay->next = p->plan->overlays;
-	p->plan->overlays = overlay;
-	p->plan->number = base->keeps;
-	p->plan->given_up[p->given_up++] = overlay_on(disk, base)->path;
-	vm_disks_add_overlay(top->disk->image.node, overlay->path);
-	return 0;
+	g_autoptr(GPtrArray) newer = g_ptr_array_new();
+	for (const struct snapshot_label *l = snapshot_find(line, NULL); l > label; l--)
+		g_ptr_array_add(newer, (char *)inventory_text(r->inventory,
+							      SNAPSHOT_FOLDER(r->where.at, l)));
+	return keep_list(r, newer);
 }
 
-/* A disk that is left out may have been copied to another image since. */
-static const struct inventory_disk *disk_now(const struct planning *p, const struct vt_layer *top)
-{
-	const struct inventory *inventory = p->r->inventory;
-	const struct inventory_former *former = inventory_former_at(inventory, top->path);
-	const struct inventory_disk *disk = inventory_disk_with(inventory, top->path);
-	if (disk || snapshot_covers(top->disk))
-		return disk;
-	for (disk = inventory->disks; former && disk; disk = disk->next)
-		if (disk->id == former->disk)
-			return disk;
-	disk = inventory_disk_at(inventory, top->target);
-	return disk && is_left_out_now(p, disk) ? disk : NULL;
-}
-
-static int plan_disk(struct planning *p, const struct vt_layer *top)
-{
-	const struct inventory_disk *disk = disk_now(p, top);
-	if (snapshot_covers(top->disk) && !(disk && is_left_out_now(p, disk)))
-		return take_back(p, top, disk);
-	vt_xml_set(top->disk->image.node, "snapshot", "no"); /* also for the next revert */
-	if (disk && strcmp(disk->top->path, top->path) != 0)
-		records_enter_image(p->r, top->disk, disk->top->path, disk->top->format);
-	return 0;
-}
-
-static int plan_disks(struct planning *p, const struct def_vm *def)
-{
-	size_t count = 1;
-	for (const struct def_disk *disk = def->disks; disk; disk = disk->next)
-		count++;
-	p->plan->given_up = inventory_alloc(p->r->inventory, count * sizeof *p->plan->given_up);
-	struct vt_walk walk = vt_layers_of(def, p->r->where);
-	for (const struct vt_layer *l; (l = vt_layers_next(&walk));)
-		if (vt_layer_is_top(l) && l->disk->lasting && plan_disk(p, l) < 0)
-			return p->fail->code;
-	return 0;
-}
-
-int snapshot_plan_revert(struct records *r, const struct vt_unitconf *unit,
+int snapshot_plan_revert(struct records *r, const struct vt_unitconf *unit, const char *name,
 			 struct snapshot_revert *plan, struct vt_fail *fail)
 {
-	struct vt_fail doubt = {}, why = {};
-	const char *path = VT_WORD("%s/" SNAPSHOT_DIR "/" SNAPSHOT_DEFINITION, unit->directory);
-	g_autofree char *text = vm_read_file(path, &doubt, &why);
-	if (!text || doubt.code != 0)
-		return vt_fail(fail, -EINVAL, "%s cannot be used: %s", path,
-			       text ? doubt.text : why.text);
-	DEF_AUTO struct def_vm def = def_read(text);
-	if (strcmp(def.name, unit->domain) != 0)
-		return vt_fail(fail, -EINVAL, "%s is not a definition of %s", path, unit->domain);
-	DEF_AUTO struct def_vm present = def_read(r->xml);
-	*plan = (struct snapshot_revert){.xml = NULL};
-	struct planning p = {.r = r, .present = &present, .plan = plan, .fail = fail};
-	if (snapshot_check_states(&def, unit->directory, fail) < 0 || plan_disks(&p, &def) < 0)
+	struct snapshot_line line;
+	struct snapshot_state state;
+	if (snapshot_read_line(r, &line, fail) < 0 ||
+	    !snapshot_find_whole(&line.shown, unit->name, name, fail))
 		return fail->code;
+	const struct snapshot_label *label = snapshot_find(&line, name);
+	if (snapshot_read_state_to_revert(r, unit, label, &state, fail) < 0)
+		return fail->code;
+	*plan = (struct snapshot_revert){.number = label->number,
+					 .folder = state.folder,
+					 .newer = newer_folders(r, &line, label)};
+	DEF_AUTO struct def_vm def = def_read(state.xml);
+	plan_overlays(r, label, state.images, &def, plan);
 	g_autofree char *xml = vm_disks_format_xml(def.doc);
 	if (!xml)
 		return vt_fail(fail, -ENOMEM, "out of memory");
@@ -136,10 +82,16 @@ int snapshot_plan_revert(struct records *r, const struct vt_unitconf *unit,
 
 int snapshot_give_up(const struct snapshot_revert *plan, struct vt_fail *fail)
 {
+	for (const char **folder = plan->newer; *folder; folder++)
+		if (snapshot_give_up_folder(*folder, fail) < 0)
+			return fail->code;
 	for (const char **path = plan->given_up; *path; path++)
 		if (unlink(*path) != 0 && errno != ENOENT)
 			return vt_fail(fail, -errno, "cannot delete %s: %s", *path,
 				       strerror(errno));
+	for (const char **folder = plan->newer; *folder; folder++)
+		if (dir_remove_tree(*folder, fail) < 0)
+			return fail->code;
 	return 0;
 }
 
@@ -171,7 +123,7 @@ int snapshot_revert(struct records *r, const struct snapshot_revert *plan, struc
 {
 	DEF_AUTO struct def_vm def = def_read(plan->xml);
 	if (snapshot_make_overlays(r, plan->overlays, plan->number, plan->xml, NULL, fail) < 0 ||
-	    snapshot_restore_states(&def, r->where.directory, fail) < 0)
+	    snapshot_restore_states(&def, r->where.directory, plan->folder, fail) < 0)
 		return fail->code;
 	return write_records(r, plan, &def, fail);
 }

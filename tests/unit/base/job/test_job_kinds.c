@@ -53,6 +53,7 @@ static void each_interrupted_job_has_its_verdicts(void **)
 	    [VT_REPAIR_DISKS_REPAIRING] = "eee .. ...e ee.e.f. eee e. .ee .. ....",
 	    [VT_SNAPSHOT_TAKING] = "... X. .XXX XXXX..X feX e. .Xe .. ....",
 	    [VT_MERGE_MERGING] = "... X. .XXX XXXX..X efX e. .ee .. ....",
+	    [VT_MERGE_MERGING_OFF] = "e.X X. .XXX XXXX..X efX e. .ee .. ....",
 	    [VT_REVERT_STOPPING] = "eee .. ...e ee.e.e. eef e. .ee .. ....",
 	    [VT_REVERT_REPLACING] = "X.X XX .XXX XXXXXXX XXf eX .Xe .. ....",
 	    [VT_REVERT_STARTING] = "eee .. ...e ee.e.e. eef e. .ee .. ....",

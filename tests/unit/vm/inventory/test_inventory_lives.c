@@ -13,7 +13,7 @@
 #include "vm/inventory/json.h"
 
 #define LIVES 8000
-#define STEPS 14
+#define STEPS 18
 #define DISKS 2
 #define BLOCKS 3
 #define FILES (DISKS * (STEPS + 1))
@@ -27,9 +27,12 @@ struct data {
 struct file {
 	char path[32];
 	struct file *base;
+	struct file *head; /* a merge has made its head name this base, but no definition yet */
 	struct data data;
 	int64_t written;
-	bool exists, vmtwins, merged, base_written;
+	bool exists, vmtwins, merged;
+	bool base_written;    /* so the inventory need not offer its snapshot */
+	bool spent;	      /* its snapshot is deleted */
 	bool watched, closed; /* by the mount */
 	struct data kept;     /* what its base had when it was made */
 };
@@ -47,6 +50,7 @@ struct definition {
 /* The truth about a disk, which the inventory has to find. */
 struct disk {
 	struct file *top, *job;
+	bool lower_job; /* a commit between two lower layers runs */
 	struct data flushed;
 	char target[4]; /* "": QEMU does not have it */
 };
@@ -60,11 +64,13 @@ static struct world {
 	char *json;
 	bool runs, starts, refused;
 	bool taken_over; /* by the other host, which has not started the VM yet */
+	bool has_merged_lower;
 	bool unrecorded; /* a person has changed a chain since the last save */
 } w;
 
 static struct {
 	unsigned starts, refusals, deletions, reverts, reverts_by_hand, corrections;
+	unsigned lower_merges, merges_off, snapshots_off, reverts_after_merge, deep_reverts;
 } total;
 
 #define holds(condition)                                             \
@@ -139,6 +145,48 @@ static struct file *vmtwins_between(struct file *top, const struct file *end)
 	return top == end ? NULL : top;
 }
 
+static bool has_overlay(const struct file *base)
+{
+	for (const struct file *file = w.file; file < w.file + w.files; file++)
+		if (file->exists && file->base == base)
+			return true;
+	return false;
+}
+
+static struct file *file_above(struct file *top, const struct file *file)
+{
+	while (top && top->base != file)
+		top = top->base;
+	return top;
+}
+
+/* Returns any of vmtwin's overlays of the disk, or NULL. */
+static struct file *draw_overlay(const struct disk *disk)
+{
+	struct file *drawn = NULL;
+	unsigned count = 0;
+	for (struct file *file = disk->top; file->base; file = file->base)
+		if (file->vmtwins && draw(++count) == 0)
+			drawn = file;
+	return drawn;
+}
+
+/* Returns the overlay whose merge was interrupted, or NULL. No other job runs before that ends. */
+static struct file *spent_overlay(const struct disk *disk)
+{
+	struct file *file = disk->top;
+	while (file && !file->spent)
+		file = file->base;
+	return file;
+}
+
+/* A person writes to a lower layer, which the guest sees through all above it. */
+static void spoil_above(const struct disk *disk, const struct file *written)
+{
+	for (struct file *file = disk->top; file != written; file = file->base)
+		file->base_written = true;
+}
+
 /* ---- the records ----------------------------------------------------------------------------- */
 
 /* What one process of vmtwin has read. */
@@ -163,8 +211,8 @@ static struct view open_view(void)
 	for (const struct file *file = w.file; file < w.file + w.files; file++) {
 		if (!file->exists)
 			continue;
-		struct image *image =
-		    images_add(v.images, file->path, file->base ? file->base->path : NULL);
+		const struct file *base = file->head ? file->head : file->base;
+		struct image *image = images_add(v.images, file->path, base ? base->path : NULL);
 		image->stamp = (struct image_stamp){.bytes = 1, .written_ns = file->written};
 		image->empty = file->base && is_empty(file);
 		image->closed = file->closed;
@@ -238,7 +286,7 @@ static void follow(const struct view *v)
 		    w.runs ? see(v, has->target, has->top) : see(v, entry->target, entry->file);
 		if (has->job)
 			disk->job = has->job->path;
-		seen.job_runs |= has->job != NULL;
+		seen.job_runs |= has->job || has->lower_job;
 		disk->next = seen.disks;
 		seen.disks = disk;
 	}
@@ -316,6 +364,7 @@ static void end_qemu(void)
 	for (unsigned i = 0; i < DISKS; i++) {
 		w.disk[i].target[0] = '\0';
 		w.disk[i].job = NULL;
+		w.disk[i].lower_job = false;
 	}
 }
 
@@ -412,6 +461,8 @@ static struct file *plan_overlay(const struct view *v, struct file *base, unsign
 /* The guest is paused from the switch until the save. */
 static void snapshot(unsigned i)
 {
+	if (spent_overlay(&w.disk[i]))
+		return;
 	VIEW_AUTO struct view v = open_view();
 	follow(&v);
 	struct file *overlay = plan_overlay(&v, w.disk[i].top, ++v.inventory->last_snapshot);
@@ -427,11 +478,9 @@ static void snapshot(unsigned i)
 		monitor();
 }
 
-static void merge(unsigned i)
+static void merge_top(unsigned i)
 {
 	struct disk *disk = &w.disk[i];
-	if (!disk->top->vmtwins)
-		return;
 	VIEW_AUTO struct view v = open_view();
 	follow(&v);
 	struct inventory_disk *known = inventory_disk_with(v.inventory, disk->top->path);
@@ -458,32 +507,182 @@ static void merge(unsigned i)
 		delete_needless();
 }
 
+static void commit_blocks(const struct file *overlay, unsigned count)
+{
+	for (unsigned b = 0; b < count; b++)
+		if (overlay->data.block[b])
+			write_block(overlay->base, b, overlay->data.block[b]);
+}
+
+static void begin_idle_merge(const struct file *overlay)
+{
+	VIEW_AUTO struct view v = open_view();
+	follow(&v);
+	const struct inventory_disk *known = inventory_disk_with(v.inventory, overlay->path);
+	inventory_begin_idle_merge(known, inventory_layer_in(known, overlay->path));
+	save(&v);
+}
+
+static void change_head(struct file *above, const struct file *overlay)
+{
+	above->head = overlay->base;
+	above->written = ++w.clock;
+}
+
+static void drop_from_chain(struct file *above, struct file *overlay)
+{
+	above->base = g_steal_pointer(&above->head);
+	overlay->merged = w.has_merged_lower = true;
+}
+
+/* The agent reads the images before it asks libvirt, so QEMU's last writes may come in between. */
+static void merge_lower(struct disk *disk, struct file *overlay)
+{
+	struct file *above = file_above(disk->top, overlay);
+	begin_idle_merge(overlay);
+	disk->lower_job = true;
+	commit_blocks(overlay, draw(BLOCKS + 1));
+	if (draw(2))
+		monitor();
+	if (!goes_on())
+		return;
+	VIEW_AUTO struct view early = open_view();
+	commit_blocks(overlay, BLOCKS);
+	change_head(above, overlay);
+	if (!goes_on())
+		return;
+	drop_from_chain(above, overlay);
+	if (draw(2)) {
+		follow(&early);
+		save(&early);
+	}
+	disk->lower_job = false;
+	total.lower_merges++;
+	if (!goes_on())
+		return;
+	monitor();
+	if (goes_on())
+		delete_needless();
+}
+
+/* Returns the overlay of the snapshot that is deleted now, or NULL. */
+static struct file *give_up_snapshot(const struct disk *disk)
+{
+	struct file *overlay = spent_overlay(disk);
+	if (!overlay)
+		overlay = draw_overlay(disk);
+	if (!overlay || !disk->top->vmtwins)
+		return NULL;
+	overlay->spent = overlay->base_written = true;
+	return overlay;
+}
+
+static void merge(unsigned i)
+{
+	struct file *overlay = give_up_snapshot(&w.disk[i]);
+	if (overlay == w.disk[i].top)
+		merge_top(i);
+	else if (overlay)
+		merge_lower(&w.disk[i], overlay);
+}
+
+static void merge_off(unsigned i)
+{
+	struct disk *disk = &w.disk[i];
+	struct file *overlay = w.libvirts.disk[i].file ? give_up_snapshot(disk) : NULL;
+	if (!overlay)
+		return;
+	struct file *above = file_above(disk->top, overlay);
+	delete_needless();
+	begin_idle_merge(overlay);
+	commit_blocks(overlay, draw(BLOCKS + 1));
+	if (is_cut())
+		return;
+	commit_blocks(overlay, BLOCKS);
+	overlay->written = ++w.clock; /* qemu-img opens it for writing */
+	if (above)
+		change_head(above, overlay);
+	if (is_cut())
+		return;
+	if (above)
+		drop_from_chain(above, overlay);
+	else
+		switch_to(i, overlay->base);
+	overlay->merged = true;
+	monitor();
+	total.merges_off++;
+	if (is_cut())
+		return;
+	delete_needless();
+	holds(!overlay->exists || has_overlay(overlay));
+}
+
+static void snapshot_off(unsigned i)
+{
+	struct disk *disk = &w.disk[i];
+	if (!w.libvirts.disk[i].file || spent_overlay(disk))
+		return;
+	VIEW_AUTO struct view v = open_view();
+	struct file *overlay = plan_overlay(&v, disk->top, ++v.inventory->last_snapshot);
+	save(&v);
+	if (is_cut())
+		return;
+	create(overlay)->kept = disk->flushed;
+	if (is_cut())
+		return;
+	switch_to(i, overlay);
+	monitor();
+	total.snapshots_off++;
+}
+
 /* The inventory offers a snapshot exactly as long as its data is unchanged. */
+static bool is_offered(const struct view *v, const struct file *overlay)
+{
+	const struct inventory_disk *known = inventory_disk_with(v->inventory, overlay->path);
+	const struct inventory_layer *base = inventory_layer_in(known, overlay->base->path);
+	if (!inventory_has_snapshot(v->inventory, known, base, v->images)) {
+		holds(overlay->base_written);
+		return false;
+	}
+	holds(base->keeps == inventory_layer_in(known, overlay->path)->made_for);
+	holds(is_same(data_of(overlay->base), overlay->kept));
+	return true;
+}
+
+static void check_snapshots(unsigned i)
+{
+	VIEW_AUTO struct view v = open_view();
+	for (const struct file *file = w.disk[i].top; file->base; file = file->base)
+		if (file->vmtwins)
+			is_offered(&v, file);
+}
+
 static void revert(unsigned i)
 {
 	struct disk *disk = &w.disk[i];
-	struct file *overlay = vmtwins_between(disk->top, NULL);
-	if (!overlay || !w.libvirts.disk[i].file)
+	struct file *overlay = draw_overlay(disk);
+	if (!overlay || !w.libvirts.disk[i].file || spent_overlay(disk))
 		return;
 	if (draw(4) == 0) { /* as by guestfish */
 		write_block(overlay->base, draw(BLOCKS), ++w.clock);
-		overlay->base_written = true;
+		spoil_above(disk, overlay->base);
 	}
 	VIEW_AUTO struct view v = open_view();
-	const struct inventory_disk *known = inventory_disk_with(v.inventory, overlay->path);
-	const struct inventory_layer *base = inventory_layer_in(known, overlay->base->path);
-	if (!inventory_has_snapshot(v.inventory, known, base, v.images)) {
-		holds(overlay->base_written);
+	if (!is_offered(&v, overlay)) {
 		w.refused = true;
 		return;
 	}
-	holds(is_same(data_of(overlay->base), overlay->kept));
-	overlay->exists = false;
-	disk->top = w.libvirts.disk[i].file = create(plan_overlay(&v, overlay->base, base->keeps));
+	const struct inventory_disk *known = inventory_disk_with(v.inventory, overlay->path);
+	unsigned number = inventory_layer_in(known, overlay->path)->made_for;
+	total.deep_reverts += vmtwins_between(disk->top, overlay) != NULL;
+	for (struct file *file = disk->top; file != overlay->base; file = file->base)
+		file->exists = !file->vmtwins;
+	disk->top = w.libvirts.disk[i].file = create(plan_overlay(&v, overlay->base, number));
 	disk->flushed = disk->top->kept = overlay->kept;
 	save(&v);
 	monitor();
 	total.reverts++;
+	total.reverts_after_merge += w.has_merged_lower;
 }
 
 /* ---- what people do -------------------------------------------------------------------------- */
@@ -508,7 +707,7 @@ static void commit_by_hand(unsigned i)
 	struct disk *disk = &w.disk[i];
 	struct file *top = disk->top;
 	bool is_slow = draw(2);
-	if (!top->base)
+	if (!top->base || spent_overlay(disk))
 		return;
 	disk->job = top->base;
 	top->base_written = true;
@@ -594,11 +793,13 @@ static void define_lower_layer(unsigned i)
 
 static void step(void)
 {
-	static void (*const on_chain[])(unsigned) = {snapshot, snapshot,	 merge,
-						     merge,    snapshot_by_hand, commit_by_hand};
+	static void (*const on_chain[])(unsigned) = {snapshot,	    snapshot, snapshot,
+						     merge,	    merge,    snapshot_by_hand,
+						     commit_by_hand};
 	static void (*const on_definition[])(unsigned) = {change_bus, attach_or_detach,
 							  define_lower_layer};
-	unsigned i = draw(DISKS), kind = draw(8);
+	static void (*const while_off[])(unsigned) = {snapshot_off, merge_off, revert};
+	unsigned i = draw(DISKS), kind = draw(9);
 	guest_writes();
 	if (kind < 4 && w.disk[i].target[0])
 		on_chain[draw(G_N_ELEMENTS(on_chain))](i);
@@ -609,11 +810,13 @@ static void step(void)
 	else if (kind == 6)
 		on_definition[draw(G_N_ELEMENTS(on_definition))](i);
 	else
-		revert(i);
+		while_off[draw(G_N_ELEMENTS(while_off))](i);
 	if (!w.runs && !w.refused)
 		start();
 	if (w.runs && draw(4) == 0)
 		delete_needless();
+	if (w.runs && !w.refused && w.disk[i].target[0])
+		check_snapshots(i);
 }
 
 static void live(unsigned life)
@@ -638,6 +841,9 @@ static void the_guests_data_starts_and_stays(void **)
 	assert_true(total.starts > 2 * LIVES && total.corrections > LIVES / 10);
 	assert_true(total.deletions > LIVES / 10 && total.refusals > 0);
 	assert_true(total.reverts > LIVES / 10 && total.reverts_by_hand > 0);
+	assert_true(total.lower_merges > LIVES / 20 && total.merges_off > LIVES / 20);
+	assert_true(total.snapshots_off > LIVES / 10 && total.deep_reverts > LIVES / 100);
+	assert_true(total.reverts_after_merge > LIVES / 100);
 }
 
 int main(void)
