@@ -310,7 +310,7 @@ static int sanitize_entry(struct preparing *p, const FTSENT *e)
 		return 0;
 	if (e->fts_info == FTS_F && e->fts_level == 2 && end && strcmp(end, ".xml") == 0 &&
 	    (vt_path_inside(name, "snapshots") || vt_path_inside(name, "checkpoints") ||
-	     vt_path_inside(name, SNAPSHOT_DIR)))
+	     snapshot_is_folder(e->fts_parent->fts_name)))
 		return rewrite_history(p, e, name);
 	int rc;
 	if (e->fts_errno)
