@@ -24,9 +24,10 @@ vmtwin - create and manage virtual machines that are mirrored between two hosts
 *vmtwin grow-disk* _UNIT_ _DISK_ [+]_SIZE_++
 *vmtwin import-disk* _UNIT_ _DISK_++
 *vmtwin tune-disks* _UNIT_++
-*vmtwin snapshot* _UNIT_ [--no-freeze | --delete]++
+*vmtwin snapshot* _UNIT_ [_NAME_] [--note _TEXT_] [--no-freeze]++
+*vmtwin snapshot* _UNIT_ [_NAME_] --delete++
 *vmtwin snapshot* [_UNIT_] --list++
-*vmtwin revert* _UNIT_ [--yes]++
+*vmtwin revert* _UNIT_ [_NAME_] [--yes]++
 *vmtwin restore* _UNIT_ [_POINT_ | --from _DIR_] [--as _NAME_] [--directory _DIR_] [--yes]++
 *vmtwin view* _UNIT_ [--freeze] [--rate _SIZE_] -- _COMMAND_...++
 *vmtwin view* _UNIT_ --backup [_POINT_] -- _COMMAND_...++
@@ -286,26 +287,35 @@ revert or restore that has begun to replace files.
 	if it takes too long. If there is such an image, a running VM is shut down for the repair and then started. Otherwise nothing changes. An
 	image that only a person may repair is named with the command for that. See /usr/share/doc/vmtwin/docs/guide/SNAPSHOTS.md.
 
-*snapshot* _UNIT_
-	Saves the present state of the running VM's disks, definition, NVRAM and TPM. From then on, the guest writes to an overlay on each image.
+*snapshot* _UNIT_ [_NAME_]
+	Saves the present state of the VM's disks, definition, NVRAM and TPM. The VM may run or be stopped.
+	From then on, the guest writes to an overlay on each image.
 	During the switch to the overlays the guest is suspended, and its file systems are frozen if it has an agent. If the command is killed at
-	that moment, the cluster's next monitor operation resumes the guest and thaws its file systems. A VM has at most one snapshot; a second one
-	is refused. /usr/share/doc/vmtwin/docs/guide/SNAPSHOTS.md has the limits.
+	that moment, the cluster's next monitor operation resumes the guest and thaws its file systems.
+
+	A VM has at most eight snapshots. _NAME_ has up to 32 letters, digits, dots, dashes and underscores, and begins with a letter or a digit.
+	Without it the snapshot is called *unnamed*, and is refused if the VM has one already.
+	/usr/share/doc/vmtwin/docs/guide/SNAPSHOTS.md has the other limits.
 
 	If the agent has not frozen the file systems within 70 seconds, the snapshot is made without that. The guest is thawed as soon as its
 	agent answers again. Until then it cannot be frozen again or move live.
+
+	*--note* _TEXT_
+		Keep one line of at most 120 bytes with the snapshot.
 
 	*--no-freeze*
 		Do not ask the guest's agent to freeze. The snapshot is then what a power cut would leave.
 
 	*--delete*
-		Merge the overlays into the images, while the VM runs. It also removes what an interrupted command has left.
+		Merge the snapshot's overlays into the images below them. The VM and its other snapshots keep their content. _NAME_ is needed if the VM
+		has several. It also removes what an interrupted command has left.
 
 	*--list*
-		Show the age and the size of the snapshots.
+		Show the name, age, size and note of each snapshot, and how many libvirt has of its own.
 
-*revert* _UNIT_
-	Takes the VM back to its snapshot. The snapshot is kept. Everything that the guest has written since the snapshot is deleted, so the unit's
+*revert* _UNIT_ [_NAME_]
+	Takes the VM back to the snapshot _NAME_, or to its newest. That snapshot is kept.
+	All newer ones, and everything that the guest has written since, are deleted, so the unit's
 	name must be typed unless *--yes* is given. A running VM is switched off without a shutdown, and started again with a new genid. While a
 	revert is half done, neither host starts the VM.
 
