@@ -19,6 +19,7 @@ draw_step() {
 	pick second_job "${jobs[@]}"
 	pick manner alone alone "with:$second_job" "with:$second_job" "kill:$((RANDOM % 8 + 1))" "kill:$((RANDOM % 8 + 1))" \
 		"cut:$((RANDOM % 8 + 1))" link daemon then-cut
+	[[ $name != @(snapshot|delete-snapshot|revert) || $manner != alone ]] || pick manner alone off
 	steps+=("$name:$place:$manner")
 }
 

@@ -47,7 +47,14 @@ for step in 4k 64k; do
 	commits "every $step, on a new overlay" "$vm_dir/overlay.qcow2" $step
 	commits "every $step, on it again" "$vm_dir/overlay.qcow2" $step
 done
-on host1 rm "$vm_dir/overlay.qcow2"
+need "seven overlays, each with a part of the data" on host1 bash -c 'cd "$1" && ln -s large.qcow2 layer0 && for n in {1..7}; do
+	qemu-img create -q -f qcow2 -F qcow2 -b layer$((n - 1)) layer$n && qemu-io -t none -c "write -q -P $n $((n * 8))M 4M" layer$n || exit; done' - "$vm_dir"
+for step in 4k 64k; do
+	need "an eighth overlay" on host1 qemu-img create -q -f qcow2 -F qcow2 -b layer7 "$vm_dir/overlay.qcow2"
+	commits "every $step, on the new overlay of an eighth snapshot" "$vm_dir/overlay.qcow2" $step
+	commits "every $step, on it again" "$vm_dir/overlay.qcow2" $step
+done
+on host1 rm "$vm_dir/overlay.qcow2" "$vm_dir"/layer{0..7}
 timed "an internal snapshot is made" internal -c
 commits "every 64k, after an internal snapshot" "$large" 64k
 timed "it is deleted" internal -d
@@ -59,6 +66,10 @@ for ((round = 1; round <= rounds; round++)); do
 	need "64 MiB are written" on_vdb "write -P 2 0 64M"
 	guest_waits "vmtwin snapshot --delete" job host1 snapshot vm1 --delete
 done
+
+need "two snapshots with 64 MiB between them" eval 'job host1 snapshot vm1 older && on_vdb "write -P 2 0 64M" && job host1 snapshot vm1 newer'
+guest_waits "vmtwin snapshot --delete, of an older one" job host1 snapshot vm1 older --delete
+need "the newer one is deleted" job host1 snapshot vm1 --delete
 
 # A commit into a trimmed image allocates clusters, which marks it dirty.
 for ((round = 1; round <= rounds; round++)); do

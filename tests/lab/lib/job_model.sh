@@ -7,6 +7,7 @@
 #   with:JOB         that job is typed on the other host at the same moment
 #   kill:AT, cut:AT  it is killed, or its host loses the power, at its step number AT or in its phase of that name
 #   link, daemon     the data link is cut meanwhile, or vmtwind is killed
+#   off              the VM is stopped before, and started afterwards; so it is for a phase whose name ends with -off
 #   then-cut         when all is green again, the VM's host loses the power
 
 # shellcheck source=SCRIPTDIR/jobs.sh
@@ -16,7 +17,7 @@
 
 readonly kinds=$repo/replicator/base/job/kinds.c slots=6
 readonly unit_files=/etc/vmtwin/units
-declare -A in_snapshot=() # by its time
+declare -A in_snapshot=() # by its name
 model=() in_backup=() last_point='' writes=0 played=()
 
 # Like check, but the command may change the model.
@@ -35,7 +36,7 @@ all_phases() { # prints JOB:PHASE
 words_of() { # JOB
 	case $1 in
 	stop | restart) words=("$1" vm1) && { ((writes % 2)) || words+=(--now); } ;;
-	start | move | tune-disks | repair-disks | snapshot | protect | unprotect) words=("$1" vm1) ;;
+	start | move | tune-disks | repair-disks | protect | unprotect) words=("$1" vm1) ;;
 	move-by-restart) words=(move vm1 --restart) ;;
 	set) words=(set vm1 "restarts=$((writes % 7 + 2))") ;;
 	set-machine) words=(set vm1 "memory=$((writes % 9 + 24))M") ;;
@@ -46,8 +47,10 @@ words_of() { # JOB
 	grow-disk) words=(grow-disk vm1 vdb "$((writes + 64))M") ;;
 	import-disk) words=(import-disk vm1 "${outside:-vdb}") ;;
 	undo-repair) words=(verify vm1 --undo 20200101-000000 --yes) ;;
-	delete-snapshot) words=(snapshot vm1 --delete) ;;
-	revert | restore) words=("$1" vm1 --yes) ;;
+	snapshot) words=(snapshot vm1 "s$writes" --note "after write $writes") ;;
+	delete-snapshot) words=(snapshot vm1 "$(chosen_snapshot)" --delete) ;;
+	revert) words=(revert vm1 "$(chosen_snapshot)" --yes) ;;
+	restore) words=(restore vm1 --yes) ;;
 	restore-new) words=(restore vm1 --as vm2) ;;
 	delete) words=(delete vm2 --yes) ;;
 	standby | unstandby) words=("$1" "$(vm_host)") ;;
@@ -64,9 +67,20 @@ knows_all_jobs() {
 }
 
 has_unit() { quiet_on host1 test -e "$unit_files/$1.conf" || quiet_on host2 test -e "$unit_files/$1.conf"; } # UNIT
-snapshot_time() { job "$(vm_host)" status vm1 --json | jq -r '.units[0].snapshot.time // empty'; }
-has_snapshot() { quiet_on "$(vm_host)" test -e "$vm_dir/vmtwin-snapshot/time"; }
-has_snapshot_or_gets_one() { has_snapshot || { job "$(vm_host)" snapshot vm1 && learn_snapshot; }; }
+snapshots() { # prints NUMBER NAME of each whole one, the oldest first
+	quiet_on "$(vm_host)" bash -c 'for time in "$1"/vmtwin-snapshot*/time; do cat "${time%/*}/label.json"; done' - "$vm_dir" 2>/dev/null |
+		jq -r '"\(.number) \(.name)"' | sort -n
+}
+# The choice stays the same until the guest writes again.
+chosen_snapshot() { snapshots | awk -v turn=$((writes / 2)) '{ name[NR - 1] = $2 } END { print NR ? name[turn % NR] : "none" }'; }
+gets_snapshots() { # COUNT, at least
+	while (($(snapshots | grep -c .) < $1)); do
+		guest_writes && job "$(vm_host)" snapshot vm1 "s$writes" && learn_snapshots || return
+	done
+}
+keeps_snapshots() { # COUNT, at most
+	while (($(snapshots | grep -c .) > $1)); do job "$(vm_host)" snapshot vm1 "$(chosen_snapshot)" --delete || return; done
+}
 gets_disk_in() { # DIRECTORY
 	local file=$1/outside-$writes.raw host
 	host=$(vm_host)
@@ -80,7 +94,7 @@ restarts_by_hand() { virsh_on "$(vm_host)" 'destroy vm1; start vm1' && on "$(vm_
 # The start cannot repair the base of the snapshot, so the VM runs above a dirty image.
 runs_on_dirty_base() {
 	local reads
-	has_snapshot_or_gets_one && reads=$(founds) && slow_down host1 'exit 1' && slow_down host2 'exit 1' || return
+	gets_snapshots 1 && reads=$(founds) && slow_down host1 'exit 1' && slow_down host2 'exit 1' || return
 	crash_with_dirty_base "$(vm_host)" && read_back $((reads + 1)) 120 && is_quiet && speed_up host1 && speed_up host2 &&
 		on "$(vm_host)" crm_resource --cleanup --resource vm1 && is_quiet && image_is_dirty
 }
@@ -95,8 +109,9 @@ loses_fetched_files() { # HOST
 prepare() { # JOB [DETAIL]
 	outside=''
 	case $1 in
-	revert | delete-snapshot) has_snapshot_or_gets_one ;;
-	snapshot | unprotect) ! has_snapshot || job "$(vm_host)" snapshot vm1 --delete ;;
+	revert | delete-snapshot) gets_snapshots $((writes % 2 + 2)) ;;
+	snapshot) keeps_snapshots 3 ;;
+	unprotect) keeps_snapshots 0 ;;
 	repair-disks) [ "${2:-}" != repairing ] || runs_on_dirty_base ;;
 	import-disk) gets_disk_in /var/lib/libvirt/images && job "$(vm_host)" restart vm1 --force ;;
 	remove-disk) gets_disk_in "$vm_dir" ;; # only in the definition, because this guest lets no disk go
@@ -111,24 +126,31 @@ typed() { job "$@" 2>&1 | tee -a "$world/all-said"; return "${PIPESTATUS[0]}"; }
 
 # ---- the model ---------------------------------------------------------------------------------------------------
 
-content() {
+content() { # [IMAGE]
 	local host slot reads=()
 	host=$(vm_host) || return
 	for ((slot = 0; slot < slots; slot++)); do reads+=(-c "read -v ${slot}M 1"); done
-	on "$host" qemu-io -r -U "${reads[@]}" "$(disk_of "$host" vdb)" | awk '/^[0-9a-f]+:/ { printf "%s%s", gap, $2; gap = " " }'
+	on "$host" qemu-io -r -U "${reads[@]}" "${1:-$(disk_of "$host" vdb)}" | awk '/^[0-9a-f]+:/ { printf "%s%s", gap, $2; gap = " " }'
 }
 guest_writes() {
 	local slot=$((++writes * 5 % slots)) value=$((writes % 255 + 1))
 	on_vdb "write -P $value ${slot}M 64k" && on_vdb flush && printf -v "model[$slot]" %02x $value
 }
-learn_snapshot() {
-	has_snapshot || return 0
-	local time
-	time=$(on "$(vm_host)" cat "$vm_dir/vmtwin-snapshot/time") && : "${in_snapshot[$time]:=${model[*]}}"
+learn_snapshots() {
+	local name
+	for name in $(snapshots | cut -d' ' -f2); do : "${in_snapshot[$name]:=${model[*]}}"; done
+}
+snapshots_hold() {
+	local number name path
+	while read -r number name; do
+		path=$(on "$(vm_host)" cat "$vm_dir/.inventory.json" </dev/null |
+			jq -r --argjson number "$number" '.disks[] | select(.target == "vdb").layers[] | select(.keeps == $number).path')
+		are_equal "$name: ${in_snapshot[$name]}" "$name: $(content "$vm_dir/$path" </dev/null)" || return
+	done < <(snapshots)
 }
 content_after() { # JOB, if it does all its work; prints a line for each possibility
 	case $1 in
-	revert) has_snapshot && echo "${in_snapshot[$(on "$(vm_host)" cat "$vm_dir/vmtwin-snapshot/time")]}" || echo "${model[*]}" ;;
+	revert) echo "${in_snapshot[$(chosen_snapshot)]:-${model[*]}}" ;;
 	restore) printf '%s\n' "${in_backup[@]}" ;;
 	*) echo "${model[*]}" ;;
 	esac
@@ -143,7 +165,7 @@ holds_one_of() { # CONTENT...
 	local now allowed
 	now=$(content)
 	for allowed in "$@"; do
-		[ "$now" != "$allowed" ] || { read -ra model <<<"$now" && learn_snapshot; return; }
+		[ "$now" != "$allowed" ] || { read -ra model <<<"$now" && learn_snapshots; return; }
 	done
 	printf 'the disk has\n%s\nand not\n' "$now"
 	printf '%s\n' "$@"
@@ -252,7 +274,7 @@ nothing_is_left_over() {
 	local host
 	host=$(vm_host)
 	has_no_record && says_nothing on "$host" find "$vm_dir" -name restoring &&
-		{ has_snapshot || on "$host" test ! -e "$vm_dir/vmtwin-snapshot"; } &&
+		are_equal "$(snapshots | grep -c .)" "$(on "$host" find "$vm_dir" -maxdepth 1 -type d -name 'vmtwin-snapshot*' | grep -c .)" &&
 		says_nothing on "$host" find "${vm_dir%/*}" -maxdepth 1 -name '.vmtwin-restoring-*' &&
 		lacks 'cli-(ban|prefer)' on "$host" cibadmin --query --scope constraints &&
 		says 0 '"return":\[\]' virsh_on "$host" qemu-monitor-command vm1 '{"execute":"query-block-jobs"}'
@@ -317,6 +339,7 @@ play() { # STEP
 	esac
 	allowed=("${model[*]}" "${done_content[@]}")
 	words_of "$name"
+	[[ $manner != off && $detail != *-off ]] || check "$1: the VM is stopped" typed "$host" stop vm1 || return
 	act "$host" "$manner" "$detail" "${words[@]}"
 	[[ $detail != [a-z]* || $manner = with ]] || check "$1: it has reached that phase" eval '[ -n "$step" ] || ! cat "$world/said"' || return
 	if [ "$manner" != with ] && [ "$code" = 0 ]; then
@@ -326,12 +349,15 @@ play() { # STEP
 		check "$1: its refusal has changed nothing" are_equal "$before" "$(fingerprint)" || return
 	fi
 	check "$1: the advice of status makes it green" settle || { cat "$world/said"; return 1; }
-	if [ "$manner" = then-cut ]; then
+	if [[ $manner = off || $detail = *-off ]]; then
+		check "$1: the VM starts" eval 'typed host1 start vm1 && settle' || return
+	elif [ "$manner" = then-cut ]; then
 		lab power-cut "$lab_name" "$(vm_host)"
 		check "$1: green survives a power cut" settle || return
 	fi
 	[[ $1 != *backup* ]] || learn_backup "${allowed[@]}"
-	check_here "$1: the disk has what the model says" holds_one_of "${allowed[@]}"
+	check_here "$1: the disk has what the model says" holds_one_of "${allowed[@]}" || return
+	check "$1: so has each snapshot" snapshots_hold
 }
 
 play_all() { # STEP...
