@@ -8,6 +8,8 @@ vmtwin - create and manage virtual machines that are mirrored between two hosts
 
 *vmtwin setup* [_HOST1_ _HOST2_] [options]++
 *vmtwin protect* _VM_ | --all [--dry-run] [options]++
+*vmtwin new* _NAME_ [--stay-off] [options] -- _VIRT-INSTALL-OPTION_...++
+*vmtwin clone* _UNIT_ _NAME_ [options]++
 *vmtwin unprotect* _UNIT_ [--dry-run]++
 *vmtwin delete* _UNIT_ [--dry-run] [--yes]++
 *vmtwin start* _UNIT_++
@@ -154,6 +156,31 @@ revert or restore that has begun to replace files.
 
 	*--dry-run*, *--unit* _NAME_, *--directory* _DIR_, *--port* _N_
 		As for *adopt*.
+
+*new* _NAME_ -- _VIRT-INSTALL-OPTION_...
+	Makes a protected VM on this host with *virt-install*(1), and starts it when both hosts are green. Each disk becomes a single image in the
+	unit. An image or device that exists already is copied, and stays as it is. The installer, or the seed of cloud-init, is used for the first
+	start only. The options that name or start the VM, such as *--name*, *--connect* and *--noreboot*, are refused. Without any options of
+	virt-install, the command finishes an interrupted job.
+
+	*--stay-off*
+		Does not start the VM.
+
+	*--directory* _DIR_
+		The VM's directory. Default: _NAME_ in the directory in which virt-install makes a disk, or else in /var/lib/libvirt/images.
+
+	*--dry-run*
+		Checks the options and both hosts, and makes no disk and no VM.
+
+*clone* _UNIT_ _NAME_
+	Makes the protected VM _NAME_ as a copy of _UNIT_, which may run meanwhile. The clone has its own disks and NVRAM, a new TPM, UUID, MAC
+	addresses and generation id, and no snapshots. It stays off. The command says if the new TPM will lock BitLocker.
+
+	*--no-freeze*
+		Does not ask the guest's agent to freeze its file systems.
+
+	*--directory* _DIR_
+		The clone's directory. Default: _NAME_ beside the original's.
 
 *unprotect* _UNIT_
 	Does what *vmtwin-config remove* does, then *release* on the host with the newest copy and *destroy* on the other one. The VM is

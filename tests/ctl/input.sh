@@ -21,6 +21,10 @@ test_usage() {
 	expect 64 "did you mean 'standby'" "$vmtwin" help stnadby
 	expect 0 "Usage: vmtwin COMMAND" "$vmtwin" help help
 	expect 64 "name one VM" "$vmtwin" protect vm1 --all
+	expect 64 "after two dashes" "$vmtwin" new vm2 debian.iso
+	expect 64 "--connect does not fit" "$vmtwin" new vm2 -- --connect=test:///default
+	expect 64 "a unit and its clone" "$vmtwin" clone vm1
+	expect 64 "can't be a unit's name" "$vmtwin" clone vm1 VM2
 	expect 64 "'mode' is not KEY=VALUE" "$vmtwin" set vm1 mode
 	expect 64 "does not change it" "$vmtwin" set vm1 directory=/srv
 	expect 64 "one host at a time" "$vmtwin" standby h1 h2

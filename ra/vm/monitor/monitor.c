@@ -27,6 +27,7 @@
 #include "ra/vm/params.h"
 #include "ra/vm/move/role.h"
 #include "ra/vm/definition/settle.h"
+#include "ra/vm/start/installer.h"
 #include "ra/vm/stop/shutdown.h"
 
 /* percent of the time limit at which monitor leaves the definition for the next time */
@@ -225,6 +226,18 @@ static void excuse_waiting(const struct vm *vm)
 		vm->note->if_stuck = vm->run->probe ? OCF_SUCCESS : OCF_DEGRADED;
 }
 
+/* To the guest that is a reboot, so Pacemaker must not count it as a failure. */
+static enum ocf_code boot_installed_system(struct vm *vm)
+{
+	enum ocf_code code = vm_init_numbers(vm);
+	if (code != OCF_SUCCESS)
+		return code;
+	vm_unit_log(vm, "the installer has ended, and the VM boots from its disk");
+	g_clear_pointer(&vm->dom, virDomainFree);
+	g_clear_pointer(&vm->conn, virConnectClose);
+	return vm_start(vm->run, vm->note, vm);
+}
+
 static enum ocf_code inspect_domain(struct vm *vm)
 {
 	const struct ocf_run *run = vm->run;
@@ -275,6 +288,8 @@ static enum ocf_code inspect_domain(struct vm *vm)
 			return OCF_NOT_RUNNING;
 		if (vt_site_goes_down())
 			return OCF_SUCCESS; /* no failure: the standby that follows stops it */
+		if (seen == VM_OFF && vm_has_shut_down(dom) && vm_installer_has_run(vm))
+			return boot_installed_system(vm);
 		if (seen == VM_OFF && vm_has_shut_down(dom) &&
 		    strcmp(ocf_param(run, "on_guest_shutdown"), VM_STAY_OFF) == 0 && disable(vm))
 			return OCF_SUCCESS; /* no failure: Pacemaker stops it now */

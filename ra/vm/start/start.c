@@ -24,6 +24,7 @@
 #include "ra/vm/monitor/guest_check.h"
 #include "ra/vm/history/history.h"
 #include "ra/vm/definition/namesake.h"
+#include "ra/vm/start/installer.h"
 #include "ra/vm/start/pause.h"
 #include "ra/vm/start/refuse.h"
 #include "ra/vm/definition/settle.h"
@@ -191,12 +192,15 @@ static int create_fresh(struct vm *vm, virDomainPtr dom)
 {
 	struct vm_media missing = {.count = 0};
 	char *xml = virDomainGetXMLDesc(dom, VM_INACTIVE);
+	char *first = xml ? vm_installer_prepare(vm, xml) : NULL;
 	char *without = NULL, *watched = NULL;
+	const char *changed = first;
 	if (xml) {
-		without = vm_without_media(xml, vm_disks_here(vm), &missing);
-		watched = vm_guest_check_prepare(vm, without ? without : xml);
+		without = vm_without_media(first ? first : xml, vm_disks_here(vm), &missing);
+		changed = without ? without : changed;
+		watched = vm_guest_check_prepare(vm, changed ? changed : xml);
+		changed = watched ? watched : changed;
 	}
-	const char *changed = watched ? watched : without;
 	int rc;
 	if (changed)
 		rc = create_changed(vm, changed, &missing);
@@ -208,7 +212,10 @@ static int create_fresh(struct vm *vm, virDomainPtr dom)
 		trial_note_success(vm->unit);
 	else
 		note_failure(vm);
+	if (rc == 0 && first)
+		vm_installer_note_begun(vm);
 	free(xml);
+	free(first);
 	free(without);
 	free(watched);
 	return rc;

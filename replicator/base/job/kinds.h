@@ -32,6 +32,8 @@ enum vt_job_kind {
 	VT_JOB_REVERT,
 	VT_JOB_RESTORE,
 	VT_JOB_RESTORE_NEW,
+	VT_JOB_NEW,
+	VT_JOB_CLONE,
 	VT_JOB_PROTECT,
 	VT_JOB_UNPROTECT,
 	VT_JOB_DELETE,
@@ -129,6 +131,10 @@ enum vt_job_phase {
 	VT_RESTORE_STARTING,
 	VT_RESTORE_NEW_FETCHING,
 	VT_RESTORE_NEW_PROTECTING,
+	VT_NEW_MAKING,
+	VT_NEW_PROTECTING,
+	VT_CLONE_COPYING,
+	VT_CLONE_PROTECTING,
 	VT_PROTECT_COPYING,
 	VT_PROTECT_SWITCHING, /* the original of the copied disk may be outdated */
 	VT_PROTECT_ADOPTING,
@@ -146,13 +152,14 @@ enum vt_phase_trait {
 	VT_PHASE_BY_ITSELF = 1 << 2,	   /* finishing needs no decision, so vmtwin does that */
 	VT_PHASE_ENDS_AT_START = 1 << 3,   /* the record goes when the VM starts */
 	VT_PHASE_ENDS_AT_FAILURE = 1 << 4, /* a run that fails leaves nothing to finish */
-	VT_PHASE_HAS_FETCHED = 1 << 5,	   /* the files of a backup go with the record */
+	VT_PHASE_HAS_FETCHED = 1 << 5,	   /* fetched or copied files go with the record */
 	/* Constraints tie the VM to a host. They go with the record, which vmtwin ends at once. */
 	VT_PHASE_TIES_VM = 1 << 6,
 	/* The record names a disk's copy, which goes with it unless the VM may have written to it.
 	 */
 	VT_PHASE_COPIES_DISK = 1 << 7,
 	VT_PHASE_ENDS_ALONE = 1 << 8, /* a host can finish its part while the other one is away */
+	VT_PHASE_ADOPTS = 1 << 9,     /* the VM may still be an ordinary one on the job's host */
 };
 
 struct vt_phase_row {

@@ -35,9 +35,9 @@ static enum exit_code inspect_host(struct deletion *d, const char *host)
 	return EX_DONE;
 }
 
-static bool gives_up_restore(const struct job *job)
+static bool gives_up_birth(const struct job *job)
 {
-	return job->earlier.job.phase == VT_RESTORE_NEW_FETCHING;
+	return vt_phases[job->earlier.job.phase].undo == VT_JOB_DELETE;
 }
 
 /* Until then its files are those of an ordinary VM, which this command does not touch. */
@@ -45,8 +45,7 @@ static enum exit_code check_adopted(const struct deletion *d)
 {
 	char text[VT_JOB_TEXT];
 	const struct vt_job *earlier = &d->job.earlier.job;
-	bool adopts =
-	    earlier->phase == VT_PROTECT_ADOPTING || earlier->phase == VT_RESTORE_NEW_PROTECTING;
+	bool adopts = vt_phase_has(earlier->phase, VT_PHASE_ADOPTS);
 	if (!adopts || d->hosts != 1 || strcmp(d->host[0], earlier->host) == 0)
 		return EX_DONE;
 	return job_fail(&d->job, "it is no unit yet on %s, which has its files: %s", earlier->host,
@@ -59,7 +58,7 @@ static enum exit_code find_hosts(struct deletion *d)
 	const char *other = job_other_node(job);
 	if ((other && inspect_host(d, other) != EX_DONE) || inspect_host(d, job->self) != EX_DONE)
 		return EX_FAILED;
-	if (d->hosts == 0 && job->verdict != VT_GATE_RESUMES && !gives_up_restore(job))
+	if (d->hosts == 0 && job->verdict != VT_GATE_RESUMES && !gives_up_birth(job))
 		return vt_error(EX_NO_ANSWER,
 				"no unit '%s' on either host; `vmtwin status` lists the units",
 				job->subject);
@@ -102,9 +101,10 @@ static enum exit_code delete_unit(void *ctx)
 		puts("nothing was changed (--dry-run)");
 		return EX_DONE;
 	}
-	if (d->hosts == 0 && gives_up_restore(job)) {
+	if (d->hosts == 0 && gives_up_birth(job)) {
 		job_end_earlier(job);
-		job_print(job, "what its interrupted restore had fetched is deleted");
+		job_print(job, "the files of its interrupted %s are deleted",
+			  vt_jobs[job->earlier.job.kind].noun);
 		return EX_DONE;
 	}
 	if (job_has_mirror(job, job->unit, &(bool){false}) &&

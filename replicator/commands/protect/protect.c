@@ -219,7 +219,7 @@ static void choose_state(struct protect *p, bool running)
 	p->stays_off = !p->job.record.starts;
 }
 
-/* A restore has a record of its own. */
+/* A job that makes the VM has a record of its own. */
 static enum exit_code enter_phase(struct protect *p)
 {
 	if (p->job.kind == VT_JOB_PROTECT)
@@ -464,7 +464,7 @@ static void name_job(struct protect *p)
 	p->job.unit = p->unit;
 }
 
-/* A restore has passed the gate itself. */
+/* A job that makes the VM has passed the gate itself. */
 static enum exit_code protect_in_turn(struct protect *p)
 {
 	struct job *job = &p->job;

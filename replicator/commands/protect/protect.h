@@ -53,6 +53,12 @@ bool protect_find_hosts(struct protect *p);
  * an exit code.
  */
 enum exit_code protect_plan(struct protect *p);
+/*
+ * Prints every obstacle for a VM that does not exist yet, and is to get the unit `conf` and the
+ * definition `xml`. Returns an exit code.
+ */
+enum exit_code protect_check_ahead(struct protect *p, const struct vt_unitconf *conf,
+				   const char *xml);
 /* Takes the network steps of the plan, or only prints them in a dry run. Returns an exit code. */
 enum exit_code protect_start_networks(struct protect *p);
 /* Returns the options for adopt_vm() that correspond to p. They point to p's strings. */

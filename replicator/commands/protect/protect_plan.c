@@ -81,7 +81,7 @@ enum exit_code protect_start_networks(struct protect *p)
 }
 
 /* Checks both hosts, and prints every obstacle, not only the first one. */
-static enum exit_code find_lacks(struct protect *p)
+static enum exit_code find_lacks(struct protect *p, bool exists)
 {
 	struct job *job = &p->job;
 	const struct errand checks[] =
@@ -101,6 +101,8 @@ static enum exit_code find_lacks(struct protect *p)
 			return EX_FAILED;
 		lacks |= take_lacks(p, e->host, code > 0);
 	}
+	if (p->twins && !exists)
+		return job_fail(job, "%s has a VM of this name; choose another name", p->peer);
 	if (p->twins)
 		return job_fail(job,
 				"both hosts have it. Keep the one that runs or was written last. "
@@ -118,10 +120,34 @@ enum exit_code protect_plan(struct protect *p)
 	if (code == EX_DONE)
 		code = plan_adoption(p, &draft);
 	if (code == EX_DONE)
-		code = find_lacks(p);
+		code = find_lacks(p, true);
 	if (code == EX_DONE)
 		code = protect_disks_check(&p->job, &p->outline);
 	if (code == EX_DONE && !p->judged)
+		code = job_apply(&p->job, &draft, ARGV(p->unit));
+	draft_end(&draft);
+	return code;
+}
+
+static enum exit_code plan_ahead(struct protect *p, const struct draft *draft,
+				 const struct vt_unitconf *conf, const char *xml)
+{
+	struct vt_fail fail = {.text = "its definition is too long"};
+	if (g_strlcpy(p->definition, xml, sizeof p->definition) >= sizeof p->definition ||
+	    vt_unitconf_save(conf, NULL, draft->dir, &fail) < 0 ||
+	    vt_read_file(VT_UNIT_FILE(draft->dir, p->unit), p->file, sizeof p->file, &fail) < 0)
+		return job_fail(&p->job, "%s", fail.text);
+	return find_lacks(p, false);
+}
+
+enum exit_code protect_check_ahead(struct protect *p, const struct vt_unitconf *conf,
+				   const char *xml)
+{
+	struct draft draft = {.dir = ""};
+	enum exit_code code = draft_begin(&p->job, &draft, p->unit);
+	if (code == EX_DONE)
+		code = plan_ahead(p, &draft, conf, xml);
+	if (code == EX_DONE)
 		code = job_apply(&p->job, &draft, ARGV(p->unit));
 	draft_end(&draft);
 	return code;

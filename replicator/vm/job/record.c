@@ -73,6 +73,10 @@ char *job_record_encode(const struct job_record *record)
 	put_text(json, "resource", record->tie.resource);
 	put_text(json, "keeper", record->keeper);
 	put_text(json, "new_unit", record->new_unit);
+	put_text(json, "passed", record->passed);
+	put_text(json, "made", record->made);
+	if (record->locked)
+		vt_json_bool(json, "locked", true);
 	if (record->backup.source[0]) {
 		struct json_object *backup = vt_json_object(json, "backup");
 		put_text(backup, "source", record->backup.source);
@@ -110,6 +114,9 @@ static void take_members(struct job_record *record, const struct json_object *js
 	GET_TEXT(record->tie.resource, json, "resource");
 	GET_TEXT(record->keeper, json, "keeper");
 	GET_TEXT(record->new_unit, json, "new_unit");
+	GET_TEXT(record->passed, json, "passed");
+	GET_TEXT(record->made, json, "made");
+	record->locked = vt_json_get_bool(json, "locked");
 	GET_TEXT(record->backup.source, backup, "source");
 	GET_TEXT(record->backup.unit, backup, "unit");
 	GET_TEXT(record->backup.domain, backup, "domain");

@@ -32,6 +32,9 @@ struct job_record {
 	} tie;
 	char keeper[VT_HOST_NAME_MAX + 1];   /* unprotect has found the newest copy there */
 	char new_unit[VT_UNIT_NAME_MAX + 1]; /* the name that rename gives it */
+	char passed[JOB_WORDS]; /* virt-install's working directory and options, one on each line */
+	char made[JOB_WORDS];	/* the images that it makes, one on each line */
+	bool locked;		/* a clone has BitLocker, and not the TPM that belongs to it */
 	struct job_backup {
 		char source[VT_PATH_MAX];	 /* a point's name, or a directory */
 		char unit[VT_UNIT_NAME_MAX + 1]; /* whose backup it is */

@@ -52,6 +52,9 @@ words_of() { # JOB
 	revert) words=(revert vm1 "$(chosen_snapshot)" --yes) ;;
 	restore) words=(restore vm1 --yes) ;;
 	restore-new) words=(restore vm1 --as vm2) ;;
+	clone) words=(clone vm1 vm2) ;;
+	new) words=(new vm2 -- --osinfo generic --virt-type qemu --memory 32 --graphics none --network none --import --cloud-init
+		--disk "size=1,backing_store=/srv/cloud.qcow2" --controller usb,model=none) ;;
 	delete) words=(delete vm2 --yes) ;;
 	standby | unstandby) words=("$1" "$(vm_host)") ;;
 	backup) words=(backup vm1) ;;
@@ -116,7 +119,7 @@ prepare() { # JOB [DETAIL]
 	import-disk) gets_disk_in /var/lib/libvirt/images && job "$(vm_host)" restart vm1 --force ;;
 	remove-disk) gets_disk_in "$vm_dir" ;; # only in the definition, because this guest lets no disk go
 	delete) has_unit vm2 || job "$(vm_host)" restore vm1 --as vm2 ;;
-	restore-new) ! has_unit vm2 || job "$(vm_host)" delete vm2 --yes ;;
+	restore-new | new | clone) ! has_unit vm2 || job "$(vm_host)" delete vm2 --yes ;;
 	protect) prepare unprotect && typed "$(vm_host)" unprotect vm1 && runs_as_ordinary_vm && gets_disk_for "${2:-}" ;;
 	discard-fork) on_both bash -c 'rm -rf "$1".fork-*' - "$store" ;;
 	esac
@@ -192,6 +195,7 @@ begin_model() {
 	back_up
 	learn_backup "${model[*]}"
 	cp "$build/lab-tools/step.so" "$world/"
+	need "a cloud image" on_both bash -c 'cp /run/world/guest/vm1.qcow2 /srv/cloud.qcow2 && sync /srv/cloud.qcow2'
 }
 
 # ---- the operator ------------------------------------------------------------------------------------------------
@@ -275,7 +279,7 @@ nothing_is_left_over() {
 	host=$(vm_host)
 	has_no_record && says_nothing on "$host" find "$vm_dir" -name restoring &&
 		are_equal "$(snapshots | grep -c .)" "$(on "$host" find "$vm_dir" -maxdepth 1 -type d -name 'vmtwin-snapshot*' | grep -c .)" &&
-		says_nothing on "$host" find "${vm_dir%/*}" -maxdepth 1 -name '.vmtwin-restoring-*' &&
+		says_nothing on "$host" find "${vm_dir%/*}" -maxdepth 1 \( -name '.vmtwin-restoring-*' -o -name 'vm2*.qcow2' \) &&
 		lacks 'cli-(ban|prefer)' on "$host" cibadmin --query --scope constraints &&
 		says 0 '"return":\[\]' virsh_on "$host" qemu-monitor-command vm1 '{"execute":"query-block-jobs"}'
 }

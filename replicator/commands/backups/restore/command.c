@@ -2,7 +2,6 @@
 /* vmtwin restore: parses the options, and chooses between a restore in place and a new VM. */
 #include <stdlib.h>
 
-#include "base/conf/unit_names.h"
 #include "base/paths.h"
 #include "commands/backups/restore/restore.h"
 
@@ -37,11 +36,8 @@ enum exit_code restore_command(const struct vt_call *call)
 			     .task = -1};
 	if (from && r.point_name)
 		return vt_error(EX_BAD_USAGE, "give either a backup or --from");
-	if (r.as && (!vt_unit_name_ok(r.as) || vt_unit_name_is_reserved(r.as)))
-		return vt_error(EX_BAD_USAGE,
-				"'%s' can't be a unit's name (small letters, digits, '.', '_', "
-				"'-')",
-				r.as);
+	if (r.as && birth_check_usage(r.as) != EX_DONE)
+		return EX_BAD_USAGE;
 	if (from && (!realpath(from, r.from) || dir_kind(r.from) != DIR_FILLED))
 		return vt_error(EX_FAILED,
 				"%s: %s is not a directory with files; nothing was changed", r.unit,

@@ -7,11 +7,9 @@
 #define VMTWIN_COMMANDS_BACKUPS_RESTORE_RESTORE_H
 
 #include "backup/repository/repository.h"
-#include "commands/protect/protect.h"
+#include "commands/protect/birth.h"
 #include "commands/backups/restore/prepare.h"
 #include "commands/backups/restore/swap.h"
-
-#define RESTORE_OLD_SETTINGS "unit.conf.old" /* in the directory of a new VM */
 
 struct restore {
 	struct job *job;
@@ -60,8 +58,5 @@ bool restore_is_same(const struct restore *r, const struct job_backup *earlier);
 enum exit_code restore_fetch(struct restore *r, const struct vt_unitconf *conf,
 			     enum vt_job_phase fetching, struct restore_files *files,
 			     const char *work, const char *ready);
-
-/* Records that a new VM's files are complete. Returns an exit code. */
-enum exit_code restore_enter_protecting(const struct restore *r);
 
 #endif

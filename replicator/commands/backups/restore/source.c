@@ -230,7 +230,7 @@ static unsigned own_qemu_major(void)
 }
 
 /* Whoever finishes the job needs no source, which the other host may not have. */
-enum exit_code restore_enter_protecting(const struct restore *r)
+static enum exit_code enter_protecting(const struct restore *r)
 {
 	const char *words[8] = {"restore", r->unit}, **next = words + 2;
 	if (r->as) {
@@ -265,7 +265,7 @@ static enum exit_code fetch_into(struct restore *r, struct restore_files *files,
 	define_secrets(r->job, part);
 	if (files->new_vm && dir_kind(at) == DIR_FILLED)
 		rename(VT_WORD("%s/" BACKUP_UNIT_FILE, part),
-		       VT_WORD("%s/" RESTORE_OLD_SETTINGS, at));
+		       VT_WORD("%s/" BIRTH_OLD_SETTINGS, at));
 	struct restore_files prepared = *files;
 	const struct backup_vm vm = backup_vm_of(r->unit);
 	prepared.at = at;
@@ -274,7 +274,7 @@ static enum exit_code fetch_into(struct restore *r, struct restore_files *files,
 	if (restore_prepare(&prepared, &fail) < 0)
 		return job_fail(r->job, "%s", fail.text);
 	memcpy(r->backup->domain, prepared.domain, sizeof r->backup->domain);
-	if (files->new_vm && restore_enter_protecting(r) != EX_DONE)
+	if (files->new_vm && enter_protecting(r) != EX_DONE)
 		return EX_FAILED;
 	rc = dir_move(at, ready, false);
 	if (rc < 0)

@@ -63,11 +63,37 @@ static unsigned free_port(const char *unit_dir)
 	return PORT_FIRST + first;
 }
 
+static bool belongs_to_other(const struct adopt_options *options, const char *path)
+{
+	struct vt_unitconf conf;
+	char **names = NULL;
+	bool belongs = false;
+	int count = vt_unit_files(options->unit_dir, &names);
+	for (int i = 0; i < count && !belongs; i++)
+		belongs = strcmp(names[i], options->unit) != 0 &&
+			  vt_unitconf_load(&conf, options->unit_dir, names[i], NULL) == 0 &&
+			  (strcmp(conf.directory, path) == 0 || strcmp(conf.store, path) == 0);
+	if (count >= 0)
+		vt_unit_files_free(names, count);
+	return belongs;
+}
+
+int adopt_default_directory(const struct adopt_options *options, const char *parent,
+			    char out[VT_PATH_MAX], struct vt_fail *fail)
+{
+	int len = snprintf(out, VT_PATH_MAX, "%s/%s", parent, options->unit);
+	for (unsigned i = 2; len < VT_PATH_MAX && belongs_to_other(options, out); i++)
+		len = snprintf(out, VT_PATH_MAX, "%s/%s-%u", parent, options->unit, i);
+	if (len >= VT_PATH_MAX)
+		return vt_fail(fail, -ENAMETOOLONG, "the path of its directory is too long");
+	return 0;
+}
+
 int adopt_settings(struct vt_unitconf *conf, const struct adopt_options *options,
 		   const char *directory, struct vt_fail *fail)
 {
-	char port[16];
-	struct vt_unitconf_value values[5];
+	char port[16], stores[DIR_PATH_MAX], store[VT_PATH_MAX];
+	struct vt_unitconf_value values[6];
 	struct vt_unitconf site;
 	size_t n = 0;
 	int rc = vt_unitconf_load_site(&site, VT_SITE_CONF, fail);
@@ -81,13 +107,21 @@ int adopt_settings(struct vt_unitconf *conf, const struct adopt_options *options
 		values[n++] = (struct vt_unitconf_value){"domain", options->domain};
 	snprintf(port, sizeof port, "%u", free_port(options->unit_dir));
 	values[n++] = (struct vt_unitconf_value){"port", options->port ? options->port : port};
+	rc = vt_unitconf_build(conf, options->unit, values, n, "options", fail);
+	if (rc < 0 || !belongs_to_other(options, conf->store))
+		return rc;
+	dir_parent(stores, conf->store);
+	rc = adopt_default_directory(options, stores, store, fail);
+	if (rc < 0)
+		return rc;
+	values[n++] = (struct vt_unitconf_value){"store", store};
 	return vt_unitconf_build(conf, options->unit, values, n, "options", fail);
 }
 
 static int fill_conf(struct adopt *a, const struct adopt_options *options, struct vt_fail *fail)
 {
 	char directory[VT_PATH_MAX];
-	int rc = adopt_plan_directory(a, options->directory, options->unit, directory, fail);
+	int rc = adopt_plan_directory(a, options, directory, fail);
 	if (rc == 0)
 		rc = adopt_settings(&a->job.conf, options, directory, fail);
 	if (rc != 0)

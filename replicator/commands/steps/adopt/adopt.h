@@ -258,8 +258,14 @@ struct adopt_options {
  */
 int adopt_vm(struct adopt_options *options, struct vt_fail *fail);
 /*
- * Fills conf with the settings that the unit would get in `directory`, including a free port unless
- * one is given. Returns 0, or a negative errno with `fail` set.
+ * Writes the directory that the unit gets in `parent` by default: its name, with a number if a
+ * renamed unit still has that place. Returns 0, or a negative errno with `fail` set.
+ */
+int adopt_default_directory(const struct adopt_options *options, const char *parent,
+			    char out[VT_PATH_MAX], struct vt_fail *fail);
+/*
+ * Fills conf with the settings that the unit would get in `directory`, including a free store, and
+ * a free port unless one is given. Returns 0, or a negative errno with `fail` set.
  */
 int adopt_settings(struct vt_unitconf *conf, const struct adopt_options *options,
 		   const char *directory, struct vt_fail *fail);

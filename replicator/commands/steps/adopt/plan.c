@@ -46,9 +46,10 @@ static int find_parent(const struct adopt *a, char parent[DIR_PATH_MAX], struct 
 	return rc;
 }
 
-int adopt_plan_directory(const struct adopt *a, const char *given, const char *unit,
+int adopt_plan_directory(const struct adopt *a, const struct adopt_options *options,
 			 char out[VT_PATH_MAX], struct vt_fail *fail)
 {
+	const char *given = options->directory, *unit = options->unit;
 	char parent[DIR_PATH_MAX];
 	int rc = find_parent(a, parent, fail);
 	if (rc < 0)
@@ -58,11 +59,13 @@ int adopt_plan_directory(const struct adopt *a, const char *given, const char *u
 	size_t n = given ? strlen(given) : 0;
 	while (n > 1 && given[n - 1] == '/')
 		n--;
+	if (!given && !own)
+		return adopt_default_directory(options, parent, out, fail);
 	int len;
 	if (given)
 		len = snprintf(out, VT_PATH_MAX, "%.*s", (int)n, given);
 	else
-		len = snprintf(out, VT_PATH_MAX, "%s%s%s", parent, own ? "" : "/", own ? "" : unit);
+		len = snprintf(out, VT_PATH_MAX, "%s", parent);
 	if (len >= VT_PATH_MAX)
 		return vt_fail(fail, -ENAMETOOLONG, "the path of its directory is too long");
 	return 0;

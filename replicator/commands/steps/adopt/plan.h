@@ -6,11 +6,11 @@
 #include "commands/steps/adopt/adopt.h"
 
 /*
- * Stores the unit's directory in `out`. That is `given` unless it is NULL; or else the directory of
- * the VM's first image if it is named after the VM or the unit; or else a directory named `unit`
+ * Stores the unit's directory in `out`. That is the one of the options; or else the directory of
+ * the VM's first image if it is named after the VM or the unit; or else adopt_default_directory()
  * beside that image. Returns 0, or a negative errno with `fail` set.
  */
-int adopt_plan_directory(const struct adopt *a, const char *given, const char *unit,
+int adopt_plan_directory(const struct adopt *a, const struct adopt_options *options,
 			 char out[VT_PATH_MAX], struct vt_fail *fail);
 /* Fills in the paths in `a` that follow from a->job.conf. Returns 0, or -ENAMETOOLONG. */
 int adopt_plan_paths(struct adopt *a);
