@@ -237,8 +237,8 @@ revert or restore that has begun to replace files.
 		VM with NUMA cells or memory modules. *vcpus* means *processors*.
 
 	*cd*=[_FILE_]
-		Puts the image into the first CD drive, or empties that. A VM without a drive gets one at its next start. _FILE_ is read on the
-		VM's host. Unless it is in the unit or on a network share, it is copied to *vmtwin-cd* in the unit's directory. A copy that is no
+		Puts the image into the first CD drive, or empties that. A VM without a drive gets one at its next start. _FILE_ is looked for on
+		this host, and then on the other one. Unless it is in the unit or on a network share, it is copied to *vmtwin-cd* in the unit's directory. A copy that is no
 		longer in a drive is set aside; see *leftovers*.
 
 *edit* _UNIT_ -- _OPTION_...

@@ -185,6 +185,8 @@ COMMAND(update_host, "update-host", NULL, "STEP", "",
 	NULL, .root = true, .relayed = true)
 COMMAND(delete_here, "delete-here", NULL, "UNIT", "dry-run yes",
 	NULL, .root = true, .relayed = true)
+COMMAND(send_file, "send-file", NULL, "UNIT FILE [TICKET] [ADDRESS]", "",
+	NULL, .root = true)
 COMMAND(rename_here, "rename-here", NULL, "STEP UNIT NEW_UNIT NAME", "",
 	NULL, .root = true, .relayed = true)
 COMMAND(peer_archive, "peer-archive", NULL, "UNIT", "",

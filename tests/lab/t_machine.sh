@@ -25,7 +25,8 @@ starts() {
 cd_is_whole() { on "$host" cmp /run/world/tools.iso "$(live | sed -n "s/.*file=.\(.*\.iso\).*/\1/p")"; }
 
 head -c 3M /dev/urandom >"$world/tools.iso"
-need "each host gets a file of its own" on_both cp /run/world/tools.iso '/root/my tools.iso'
+need "one host has a CD" on "$host" cp /run/world/tools.iso '/root/my tools.iso'
+need "the other one has another file of that name" on "$(other "$host")" truncate -s 1M '/root/my tools.iso'
 
 need "the VM is off" typed stop vm1
 check "it moves while it is off" says 0 "is on $(other "$host") now, and stays off" job "$host" move vm1
@@ -65,7 +66,7 @@ check "it is refused as a disk" is_refused 'would not be mirrored' edit vm1 -- -
 check "... and as a CD" is_refused 'vmtwin set vm1 cd=/srv/outside.raw' edit vm1 -- --edit target=hda --disk /srv/outside.raw
 check "another name is refused" is_refused 'vmtwin rename vm1 web' edit vm1 -- --edit --metadata name=web
 check "virt-xml's refusal is shown" is_refused 'virt-xml: .*nonsense' edit vm1 -- --edit --memory nonsense=1
-check "a CD that is not there is refused" is_refused 'has no file /root/none.iso' set vm1 cd=/root/none.iso
+check "a CD that is not there is refused" is_refused '/root/none.iso cannot be read' set vm1 cd=/root/none.iso
 check "a disk is no CD" is_refused 'uses .* already' set vm1 "cd=$vm_dir/vm1.qcow2"
 check "a drive is no disk" is_refused 'is a drive' remove-disk vm1 hda --yes
 check "a disk is not removed without a word" is_refused 'nothing was changed' remove-disk vm1 vdb
@@ -89,7 +90,10 @@ check "the guest has its new size" says 0 '>307200</memory>' live
 check "... its processors" says 0 '>2</vcpu>' live
 check "... and its CD" cd_is_whole
 need "both are green" becomes_green 200
+need "only the VM's host has another CD" on "$host" cp /run/world/tools.iso /root/more.iso
+check "that takes the first one's place" says 0 'my tools.iso is set aside' typed set vm1 cd=/root/more.iso
+check "the guest has it" cd_is_whole
 check "the CD is ejected" says 0 'is set aside' typed set vm1 cd=
 check "the drive is empty" are_equal - "$(disk_of "$host" hda)"
-check "... in both copies" neither_has tools.iso
+check "... in both copies" neither_has '\.iso'
 check "nothing that the guest wrote is lost" nothing_lost

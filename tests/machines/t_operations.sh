@@ -104,7 +104,7 @@ print(s.recv(12).decode())' && wait \$!"
 }
 
 after_a_larger_disk() { check "it has 200 GiB" says 0 "Capacity: *$((200 << 30))" on "${ran_on[vm1]}" virsh domblkinfo vm1 vdb; }
-before_insert_a_cd() { type_step "an image" both "head -c 1M /dev/zero >/root/tools.iso"; }
+before_insert_a_cd() { type_step "an image" "$(hosts_for vm1)" "head -c 1M /dev/zero >/root/tools.iso"; }
 block_remove_a_disk_1() { type_line "$(hosts_for vm1)" "$(blocks "$1" | sed -n "s/^$2 $3 //p") --yes"; }
 after_remove_a_disk() { check "its image is listed" says 0 unused/more.qcow2 on host1 vmtwin leftovers vm1; }
 # vm3 ignores the request from now on.

@@ -6,6 +6,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "commands/change/fetch.h"
 #include "commands/job/room.h"
 #include "commands/run/definition.h"
 #include "vm/disks/disks.h"
@@ -14,7 +15,6 @@
 #include "vm/files/file.h"
 #include "vm/unit/dirs.h"
 
-#define COPY_MS (4 * 3600 * 1000)
 #define UNFINISHED VM_UNUSED_DIR "/unfinished-cd" /* the next copy writes over it */
 
 static const struct def_disk *first_drive(const struct def_vm *def)
@@ -30,58 +30,60 @@ static struct vt_layer locate(const struct disks *d, const char *file)
 	return vt_layers_locate(disks_walk(d, &d->defined).where, file);
 }
 
-enum exit_code cd_check(struct disks *d, const char *file)
+/* Both hosts reach such a file by the same path. */
+static bool stays_in_place(const struct vt_layer *image)
+{
+	return image->error == 0 && image->place != VT_LOCAL;
+}
+
+enum exit_code cd_check(struct disks *d, struct fetch *file)
 {
 	struct job *job = &d->job;
-	struct stat st;
-	if (!file[0])
+	if (!file->path[0])
 		return EX_DONE;
-	const struct vt_layer image = locate(d, file);
-	if (image.error == ENOENT)
-		return job_fail(job, "%s, which has the VM, has no file %s; copy it there first",
-				job->self, file);
-	if (image.error != 0 || stat(image.path, &st) < 0)
-		return job_fail(job, "on %s: %s: %s", job->self, file,
-				strerror(image.error ? image.error : errno));
-	if (!S_ISREG(st.st_mode) || st.st_size == 0)
-		return job_fail(job, "on %s, %s is no image of a CD", job->self, file);
+	const struct vt_layer image = locate(d, file->path);
 	const struct def_disk *drive = first_drive(&d->defined);
-	if (disks_uses(d, image.path) && !(drive && strcmp(drive->image.file, image.path) == 0))
-		return job_fail(job, "the VM uses %s already", file);
-	if (image.place != VT_LOCAL)
+	if (image.error == ETIMEDOUT)
+		return job_fail(job, "%s is on a share that does not answer", file->path);
+	if (disks_uses(d, file->path) && !(drive && strcmp(drive->image.file, file->path) == 0))
+		return job_fail(job, "the VM uses %s already", file->path);
+	if (fetch_find(job, file) != EX_DONE)
+		return EX_FAILED;
+	if (stays_in_place(&image))
 		return EX_DONE;
-	uint64_t bytes = (uint64_t)st.st_size;
-	return room_check(job, &(struct room_need){&job->conf, "the CD", bytes, bytes});
+	return room_check(job, &(struct room_need){&job->conf, "the CD", file->bytes, file->bytes});
 }
 
 /* Stores the path from which both hosts can read the image. */
-static enum exit_code bring(struct disks *d, const char *file, char path[VT_PATH_MAX])
+static enum exit_code bring(struct disks *d, const struct fetch *file, char path[VT_PATH_MAX])
 {
+	struct vt_fail fail = {};
 	struct job *job = &d->job;
-	const struct vt_layer image = locate(d, file);
+	const struct vt_layer image = locate(d, file->path);
 	const char *directory = job->conf.directory;
 	const char *unfinished = VT_WORD("%s/" UNFINISHED, directory);
 	g_strlcpy(path, image.path, VT_PATH_MAX);
-	if (image.place != VT_LOCAL)
+	if (stays_in_place(&image))
 		return EX_DONE;
 	int rc = dir_make(VT_WORD("%s/" VM_UNUSED_DIR, directory), 0755);
 	if (rc == 0)
 		rc = dir_make(VT_WORD("%s/" VM_MEDIA_DIR, directory), 0755);
 	if (rc < 0)
 		return job_fail(job, "cannot write to %s: %s", directory, strerror(-rc));
-	if (disks_new_path(d, VT_WORD(VM_MEDIA_DIR "/%s", vm_file_name(file)), path) != EX_DONE)
+	if (disks_new_path(d, VT_WORD(VM_MEDIA_DIR "/%s", vm_file_name(file->path)), path) !=
+	    EX_DONE)
 		return EX_FAILED;
-	job_print(job, "copying %s into the unit, so that both hosts have it", file);
+	job_print(job, "copying %s from %s into the unit, so that both hosts have it", file->path,
+		  file->host);
 	umask(0077);
-	enum exit_code code = job_run(job, COPY_MS,
-				      ARGV("/bin/dd", VT_WORD("if=%s", image.path),
-					   VT_WORD("of=%s", unfinished), "bs=4M", "conv=fsync"));
-	if (code == EX_DONE)
+	if (fetch_copy(job, file, unfinished, &fail) == 0)
 		rc = dir_move(unfinished, path, false);
 	unlink(unfinished);
 	if (rc < 0)
-		return job_fail(job, "cannot make %s: %s", path, strerror(-rc));
-	return code;
+		vt_fail(&fail, rc, "cannot make %s: %s", path, strerror(-rc));
+	if (fail.code)
+		return job_fail(job, "%s", fail.text);
+	return EX_DONE;
 }
 
 /* A guest that has locked the tray loses the medium all the same. */
@@ -133,14 +135,14 @@ static void set_copies_aside(struct disks *d)
 	rmdir(folder);
 }
 
-static enum exit_code change(struct disks *d, const char *file)
+static enum exit_code change(struct disks *d, const struct fetch *file)
 {
 	char path[VT_PATH_MAX] = "";
-	if (!file[0] && !first_drive(&d->defined)) {
+	if (!file->path[0] && !first_drive(&d->defined)) {
 		job_print(&d->job, "has no CD drive");
 		return EX_DONE;
 	}
-	if (file[0] && (bring(d, file, path) != EX_DONE || disks_refresh(d) != EX_DONE))
+	if (file->path[0] && (bring(d, file, path) != EX_DONE || disks_refresh(d) != EX_DONE))
 		return EX_FAILED;
 	if (change_medium(d, path) != EX_DONE || definition_save(d) != EX_DONE)
 		return EX_FAILED;
@@ -148,7 +150,7 @@ static enum exit_code change(struct disks *d, const char *file)
 	return EX_DONE;
 }
 
-enum exit_code cd_change(struct disks *d, const char *file)
+enum exit_code cd_change(struct disks *d, const struct fetch *file)
 {
 	enum exit_code code = change(d, file);
 	if (disks_refresh(d) == EX_DONE)

@@ -185,8 +185,9 @@ static char *resize(struct machine *m)
 static enum exit_code set(struct disks *d)
 {
 	struct machine *m = (struct machine *)d;
+	struct fetch cd = {.path = m->cd};
 	g_autofree char *xml = NULL;
-	if (definition_open(d) != EX_DONE || (m->cd && cd_check(d, m->cd) != EX_DONE))
+	if (definition_open(d) != EX_DONE || (m->cd && cd_check(d, &cd) != EX_DONE))
 		return EX_FAILED;
 	if (m->memory_mib || m->processors) {
 		xml = resize(m);
@@ -204,7 +205,7 @@ static enum exit_code set(struct disks *d)
 	if (m->processors)
 		give_processors(m);
 	if (m->cd)
-		return cd_change(d, m->cd);
+		return cd_change(d, &cd);
 	return EX_DONE;
 }
 

@@ -277,7 +277,7 @@ const char set_help[] =
     "These keys change the VM, at once where its guest allows that:\n\n"
     "  memory=SIZE      such as 4G\n"
     "  processors=N\n"
-    "  cd=FILE          an image on the VM's host, which is copied into the unit; cd= ejects it\n\n"
+    "  cd=FILE          an image on either host, which is copied into the unit; cd= ejects it\n\n"
     "All others are keys of vmtwin-unit(5), for a command of their own. They are changed in the\n"
     "unit's file on both hosts, and in the cluster. KEY= returns to the default. If a key takes\n"
     "effect later, the command says so. Without KEY=VALUE, it shows the unit's file.\n\n"

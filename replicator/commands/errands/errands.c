@@ -85,6 +85,7 @@ static const struct errand_row {
     {"can-switch-off", affirm, UNIT, false},
     {"switch-off", errand_switch_off, UNIT, true},
     {"screen", errand_open_screen, UNIT, true},
+    {"send-file", errand_send_file, UNIT, true},
     {"last-job", errand_show_last_job, HOST, false},
     {"try-release", errand_try_release, UNIT, false},
     {"release", errand_release, UNIT, true},

@@ -45,7 +45,7 @@ errand_fn errand_show_log, errand_show_room, errand_show_picture, errand_show_in
 errand_fn errand_show_record, errand_keep_record, errand_drop_record, errand_stay_off,
     errand_show_last_job;
 /* machine.c */
-errand_fn errand_switch_off, errand_open_screen;
+errand_fn errand_switch_off, errand_open_screen, errand_send_file;
 /* site.c */
 errand_fn errand_exchange_settings, errand_define_secrets, errand_show_secrets, errand_show_hash,
     errand_exchange_rolls, errand_renew_genid;

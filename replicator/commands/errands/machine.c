@@ -14,7 +14,7 @@
 #include "vm/running/qemu_proc.h"
 
 #define ANSWER_MS 5000
-#define SCREEN_MS 10000
+#define OFFER_MS 10000
 #define LIBVIRT_MS "12000" /* libvirt lets QEMU flush for 10 s, and then kills it */
 
 /*
@@ -37,17 +37,27 @@ enum exit_code errand_switch_off(struct errand_task *t)
 	return errand_answer(t, EX_DONE, "ended");
 }
 
-/* The text has the last arguments of `vmtwin screen-here`, one on each line. */
-enum exit_code errand_open_screen(struct errand_task *t)
+/* The text has the command's last arguments, one on each line: a subject, and perhaps a tunnel. */
+static enum exit_code offer(struct errand_task *t, const char *command)
 {
 	g_auto(GStrv) word = g_strsplit(t->request->text, "\n", -1);
 	unsigned words = g_strv_length(word);
 	if (words != 1 && words != 3)
 		return errand_answer(t, EX_FAILED, ERRAND_NOT_KNOWN);
-	int status = vt_run_to(ARGV(VMTWIN, "screen-here", "--", t->conf.name, word[0], word[1],
+	int status = vt_run_to(ARGV(VMTWIN, command, "--", t->conf.name, word[0], word[1],
 				    word[1] ? word[2] : NULL),
-			       SCREEN_MS, fileno(t->out), VT_INHERIT);
+			       OFFER_MS, fileno(t->out), VT_INHERIT);
 	if (status < 0)
-		return errand_answer(t, EX_FAILED, "libvirt does not answer in time");
+		return errand_answer(t, EX_FAILED, "libvirt or a disk does not answer in time");
 	return (enum exit_code)status;
+}
+
+enum exit_code errand_open_screen(struct errand_task *t)
+{
+	return offer(t, "screen-here");
+}
+
+enum exit_code errand_send_file(struct errand_task *t)
+{
+	return offer(t, "send-file");
 }

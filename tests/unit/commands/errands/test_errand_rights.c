@@ -126,6 +126,7 @@ static void only_the_pair_ends_a_vm_or_sees_its_screen(void **)
 	char path[PATH_BYTES];
 	add_unit(path, "no-such-unit", "a b");
 	bool third = is_refused(3, "switch-off", "", "two hosts") &&
+		     is_refused(3, "send-file", "/etc/hostname", "two hosts") &&
 		     is_refused(3, "screen", "screen", "two hosts");
 	bool peer = is_refused(2, "screen", "", "cannot do this") &&
 		    is_refused(2, "screen", "screen\n0123456789abcdef", "cannot do this") &&
