@@ -52,6 +52,13 @@ all_jobs() { # WHAT NUMBER DISK HOST-WITH-THE-PREVIOUS-RELEASE
 	need "$1: ... green" becomes_green
 	need "$1: ... and back" keeps_running host1 job host2 move vm1 --live
 	need "$1: ... green" becomes_green
+	if [ "$4" = host1 ]; then
+		for words in "stop vm1 --now" "restart vm1 --now"; do
+			check "$1: $words is refused" says 1 'upgrade vmtwin there; nothing was changed' eval "job host2 $words"
+		done
+		check "$1: so is its screen" says 1 'upgrade vmtwin there' job host2 screen vm1
+		check "$1: ... and the VM runs on" keeps_running host1 on host1 timeout 60 crm_resource --wait
+	fi
 	check "$1: stop" job host2 stop vm1
 	check "$1: ... it is off" domain_is_off
 	need "$1: start" starts_by job host2 start vm1

@@ -227,7 +227,7 @@ static enum exit_code open_serial(struct screen *s)
 	is_ended = virsh < 0;
 	enum exit_code code = serve(s, virsh);
 	if (virsh < 0)
-		return job_fail(&s->job, "virsh cannot be started: %s", strerror(-virsh));
+		return job_fail(&s->job, "cannot start a process: %s", strerror(-virsh));
 	return code;
 }
 

@@ -179,8 +179,8 @@ static void test_resumed(void **)
 
 static void test_switched_off(void **)
 {
-	is(OFF(.vm = "managed='true' target_role='Stopped'"), "off", VT_ORANGE, "vm1 is set to stay off",
-	   "vmtwin start vm1");
+	is(OFF(.vm = "managed='true' target_role='Stopped'"), "off", VT_ORANGE,
+	   "vm1 is set to stay off", "vmtwin start vm1");
 	is(OFF(.clone = "managed='true' target_role='Stopped'", .promoted_on = ""), "off",
 	   VT_ORANGE, "vm1-mirror-clone is disabled", "pcs resource enable vm1-mirror-clone");
 	is(OFF(.options = "stonith-enabled='true' stop-all-resources='true'"), "off", VT_ORANGE,
