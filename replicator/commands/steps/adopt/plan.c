@@ -206,7 +206,7 @@ static void print_tpm(const struct adopted_vm *vm)
 	char uuid[VIR_UUID_STRING_BUFLEN] = "", place[VT_PATH_MAX];
 	if (virDomainGetUUIDString(vm->dom, uuid) == 0 && vt_tpm_place(place, uuid) == 0 &&
 	    access(place, F_OK) == 0)
-		printf("  copied: %s, the state of the VM's TPM, which stays there as well\n",
+		printf("  to be copied: %s, the state of the VM's TPM, which stays there as well\n",
 		       place);
 }
 
@@ -221,26 +221,30 @@ void adopt_plan_print(const struct adopt *a)
 		if (f->absent)
 			continue;
 		if (f->base)
-			printf("  copied: %s, which a disk or a snapshot is based on, and which "
+			printf("  to be copied: %s, which a disk or a snapshot is based on, and "
+			       "which "
 			       "stays there as well\n",
 			       f->from);
 		else if (f->device)
-			printf("  copied: %s, a device, which stays as it is; the VM then uses "
+			printf("  to be copied: %s, a device, which stays as it is; the VM then "
+			       "uses "
 			       "only the copy\n",
 			       f->from);
 		else if (f->firmware)
-			printf("  copied: %s, the firmware that the VM writes to, which stays "
+			printf("  to be copied: %s, the firmware that the VM writes to, which "
+			       "stays "
 			       "there "
 			       "as well\n",
 			       f->from);
 		else if (f->copy)
-			printf("  copied: %s, which is on another file system and stays there; "
+			printf("  to be copied: %s, which is on another file system and stays "
+			       "there; "
 			       "delete it when the VM runs\n",
 			       f->from);
 		else if (!vt_path_inside(f->from, c->directory))
-			printf("  moved: %s\n", f->from);
+			printf("  to be moved: %s\n", f->from);
 		else if (strcmp(f->from + strlen(c->directory) + 1, f->to) != 0)
-			printf("  renamed: %s, to %s\n", f->from, f->to);
+			printf("  to be renamed: %s, to %s\n", f->from, f->to);
 	}
 	print_tpm(&a->vm);
 	if (virDomainSnapshotNum(a->vm.dom, 0) > 0)
