@@ -64,7 +64,7 @@ static bool only_looks(const char *step)
 					    " history ",   " record ",	" users ",
 					    " last-job ",  " try-",	"crm_simulate ",
 					    "crm_verify ", "crm_diff ", " room ",
-					    " measure "};
+					    " measure ",   " info "};
 	for (size_t i = 0; i < sizeof words / sizeof words[0]; i++)
 		if (strstr(step, words[i]))
 			return true;

@@ -56,9 +56,14 @@ need "a middle one is deleted" job "$host" snapshot vm1 four --delete
 check "... and the others are as they were" eval 'are_intact three six && has_overlays 3'
 need "the VM starts" job "$host" start vm1
 check "... with its state" eval 'is_in 6 && has 1 2 3 4 5 6'
-need "state 7" enters 7
+need "a checkpoint" virsh_on "$(vm_host)" checkpoint-create-as vm1 night
+need "state 7, and a snapshot" eval 'enters 7 && job "$host" snapshot vm1 b'
+top=$(disk_of "$(vm_host)" vdb)
 need "the VM is stopped again" job "$host" stop vm1
-need "the newest is deleted" job "$host" snapshot vm1 a --delete
+need "the checkpoint has a bitmap in the top image" says 0 night on "$(primary)" qemu-img info "$top"
+need "the overlay in which it began is merged" job "$host" snapshot vm1 a --delete
+check "... and the rest of it does not look whole" lacks night on "$(primary)" qemu-img info "$top"
+need "the newest is deleted" job "$host" snapshot vm1 b --delete
 check "... and the others are as they were" eval 'are_intact three six && has_overlays 2'
 need "the VM starts again" job "$host" start vm1
 check "... with its state" eval 'is_in 7 && has 1 2 3 4 5 6 7'

@@ -70,7 +70,7 @@ static enum exit_code check_head(const struct disks *d, const struct records *r,
 			overlay->path, overlay->below->path);
 }
 
-static enum exit_code check_overlay(const struct disks *d, const struct records *r,
+static enum exit_code check_overlay(struct disks *d, const struct records *r,
 				    const struct inventory_disk *disk,
 				    const struct inventory_layer *overlay)
 {
@@ -81,6 +81,8 @@ static enum exit_code check_overlay(const struct disks *d, const struct records 
 		return job_fail(&d->job, "%s, which this would change", fail.text);
 	if (above && (check_size(d, disk, overlay) != EX_DONE ||
 		      (!above->made_for && check_clean(d, above->path) != EX_DONE)))
+		return EX_FAILED;
+	if (d->dom && snapshot_check_bitmaps(&d->job, disk, overlay) != EX_DONE)
 		return EX_FAILED;
 	bool is_on_merge = overlay->below->merging; /* that may have changed its head */
 	if (!d->dom && !is_on_merge && check_head(d, r, overlay) != EX_DONE)
@@ -103,7 +105,7 @@ static bool has_other_job(const struct disks *d, const struct inventory_disk *di
 	return next != disk->top && !next->merging && has_job(d, disk);
 }
 
-enum exit_code snapshot_check_merge(const struct disks *d, const struct records *r,
+enum exit_code snapshot_check_merge(struct disks *d, const struct records *r,
 				    const struct snapshot_line *line,
 				    const struct inventory_disk *disk)
 {

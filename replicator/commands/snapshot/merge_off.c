@@ -50,6 +50,8 @@ static enum exit_code begin_next(struct disks *d, struct merge *m)
 	g_strlcpy(m->overlay, overlay->path, sizeof m->overlay);
 	g_strlcpy(m->base, overlay->below->path, sizeof m->base);
 	job_print(&d->job, "merging the writes to disk %s into %s", disk->target, m->base);
+	if (snapshot_end_bitmaps(&d->job, disk, overlay) != EX_DONE)
+		return EX_FAILED;
 	inventory_begin_idle_merge(disk, overlay);
 	records_align_chain(r, def_disk(&d->defined, disk->target), disk->top->path);
 	if (snapshot_save(d, r, &fail) < 0)

@@ -36,7 +36,7 @@ enum exit_code snapshot_tidy(struct disks *d);
 /* ---- merge.c and merge_off.c ---- */
 
 /* Checks that the spent overlays of a disk can be merged. */
-enum exit_code snapshot_check_merge(const struct disks *d, const struct records *r,
+enum exit_code snapshot_check_merge(struct disks *d, const struct records *r,
 				    const struct snapshot_line *line,
 				    const struct inventory_disk *disk);
 /*
@@ -48,6 +48,15 @@ enum exit_code snapshot_next_merge(struct disks *d, struct records *r, struct in
 /* These merge and delete all spent overlays, of a VM that runs and of one that is off. */
 enum exit_code snapshot_merge_running(struct disks *d);
 enum exit_code snapshot_merge_off(struct disks *d);
+
+/* ---- bitmaps.c ---- */
+
+/* Checks that libvirt can keep the checkpoints when the running VM merges the overlay. */
+enum exit_code snapshot_check_bitmaps(struct job *job, const struct inventory_disk *disk,
+				      const struct inventory_layer *overlay);
+/* Ends the checkpoints that a merge by qemu-img would falsify. The VM must be off. */
+enum exit_code snapshot_end_bitmaps(struct job *job, const struct inventory_disk *disk,
+				    const struct inventory_layer *overlay);
 
 /* ---- switch.c ---- */
 

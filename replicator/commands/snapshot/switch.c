@@ -88,8 +88,15 @@ static int save_while_off(struct disks *d, struct records *r, struct vt_fail *fa
 {
 	g_autofree char *libvirts = libvirts_definition(&d->job, NULL);
 	g_autofree char *xml = vm_disks_format_xml(d->defined.doc);
-	int rc = -ENOMEM;
-	if (xml) {
+	int rc = xml ? 0 : -ENOMEM;
+	if (rc == 0 && records_edit_of(r, libvirts) == RECORDS_EDITED_ASIDE) {
+		rc = records_keep_aside(r, libvirts);
+		job_print(&d->job,
+			  "libvirt on %s had an edit that the unit does not have; it is kept as "
+			  "%s" RECORDS_ASIDE,
+			  d->job.self, r->definition);
+	}
+	if (rc == 0) {
 		follow_end(d, r, xml);
 		rc = records_write(r, xml, libvirts);
 	}
