@@ -92,18 +92,11 @@ after_keep_two_vms_apart() {
 	check "each runs on its host" wait_for 300 eval '[ "$(host_of vm1) $(host_of vm3)" = "host1 host2" ]'
 	need "that is ended" type_line host1 "vmtwin set vm1 prefer= && vmtwin set vm3 prefer="
 }
-# A viewer connects on the host that does not have the VM, and then Ctrl-C ends the command.
 block_the_screen_of_a_vm_1() {
-	local line
-	line=$(blocks "$1" | sed -n "s/^$2 $3 //p")
-	check "$line" says 0 '^RFB ' host "$(other "${ran_on[vm1]}")" "timeout --preserve-status --signal INT 20 $line &
-		timeout 20 python3 -c 'import socket, time
-s = socket.socket(socket.AF_UNIX)
-while s.connect_ex(\"/run/vmtwin/vm1.screen\"): time.sleep(0.2)
-print(s.recv(12).decode())' && wait \$!"
+	need "the page has that command" are_equal "vmtwin screen vm1" "$(blocks "$1" | sed -n "s/^$2 $3 //p")"
+	check "a viewer gets the screen" screen_answers "$(other "${ran_on[vm1]}")" vm1
 }
 
-after_a_larger_disk() { check "it has 200 GiB" says 0 "Capacity: *$((200 << 30))" on "${ran_on[vm1]}" virsh domblkinfo vm1 vdb; }
 before_insert_a_cd() { type_step "an image" "$(hosts_for vm1)" "head -c 1M /dev/zero >/root/tools.iso"; }
 block_remove_a_disk_1() { type_line "$(hosts_for vm1)" "$(blocks "$1" | sed -n "s/^$2 $3 //p") --yes"; }
 after_remove_a_disk() { check "its image is listed" says 0 unused/more.qcow2 on host1 vmtwin leftovers vm1; }

@@ -110,8 +110,9 @@ static enum exit_code return_to_cluster(struct job *job)
 	const char *unit = job->record.new_unit;
 	bool was_there = job_has_mirror(job, unit, &(bool){false}) && job_resumed_phase(job);
 	g_auto(GStrv) followers = needs_followers(unit);
+	job->record.starts &= !vt_job_has_seen_stop(job->unit);
 	if (job_phase(job, VT_RENAME_RETURNING) != EX_DONE ||
-	    job_add(job, unit, !job->record.starts || vt_job_has_seen_stop(job->unit)) != EX_DONE)
+	    job_add(job, unit, !job->record.starts) != EX_DONE)
 		return EX_FAILED;
 	if (was_there)
 		pacemaker_cleanup(VT_WORD("%s-mirror", unit), NULL);
@@ -133,10 +134,9 @@ static enum exit_code report(struct renaming *r)
 		job_print(job, "when %s returns, run this command there too", peer);
 		return EX_DONE;
 	}
-	job->subject = unit;
+	job->subject = job->unit = unit; /* so the job's end stands in the new log */
 	job_set_interrupt_message("it is renamed, and the cluster goes on starting it");
-	if (job->record.starts && !vt_job_has_seen_stop(job->unit) &&
-	    job_wait(job, unit, JOB_RUNS) != EX_DONE)
+	if (job->record.starts && job_wait(job, unit, JOB_RUNS) != EX_DONE)
 		return EX_FAILED;
 	return job_wait(job, unit, JOB_GREEN);
 }

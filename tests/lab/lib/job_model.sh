@@ -266,7 +266,7 @@ settle() {
 		! is_at_rest || return 0
 		read -r host command <<<"$advised"
 		[ -n "$command" ] || continue
-		[[ $command != 'vmtwin '@(revert|restore|delete)* ]] || command+=' --yes'
+		[[ $command != 'vmtwin '@(revert|restore|delete|remove-disk)* ]] || command+=' --yes'
 		echo "on $host: $command"
 		on "$host" timeout 400 bash -c "$command" </dev/null 2>&1 | tee -a "$world/all-said"
 		[ "${PIPESTATUS[0]}" = 0 ] || tell_state || return
