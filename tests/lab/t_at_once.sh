@@ -72,6 +72,7 @@ check "behind another guest's shutdown, a VM is switched off all the same" wait_
 check "its QEMU is gone" denies vm_runs_on "$host"
 check "two monitors later that is no failure" throughout 25 has_no_failure
 check "the other guest keeps its time" app_runs
+check "the cluster has not stopped vm1 yet, so its monitor has run" kill -0 $second
 check "during a stop: off" says 0 "app: off" job host2 stop app --now
 has_ended_with 0 "app: off"
 wait $second
