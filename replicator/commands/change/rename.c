@@ -136,8 +136,6 @@ static enum exit_code report(struct renaming *r)
 	}
 	job->subject = job->unit = unit; /* so the job's end stands in the new log */
 	job_set_interrupt_message("it is renamed, and the cluster goes on starting it");
-	if (job->record.starts && job_wait(job, unit, JOB_RUNS) != EX_DONE)
-		return EX_FAILED;
 	return job_wait(job, unit, JOB_GREEN);
 }
 
