@@ -3,8 +3,9 @@
 import { openDialog } from "./dialog.js";
 import { h } from "./dom.js";
 import { byHost, isAway, primaryOf, site } from "./site.js";
-import { date } from "./words.js";
+import { date, operands } from "./words.js";
 
+const LIKE_A_POWER_CUT = "For its guest that is like a power cut, so use it only if the guest does not shut down.";
 const DRILL_UNPROVEN = 5;
 const DRILL_TEXT = "is booted without a network, and is then thrown away. The VM itself keeps running, and none of its data changes.";
 
@@ -140,7 +141,26 @@ export function everyday(unit, preferred) {
 		label: "Restart", subject, disabled: off,
 		text: "The guest is shut down, and started again. Changes that wait for a restart take effect.",
 		argv: () => ["restart", subject],
-	}, move(unit, preferred)];
+	}, {
+		label: "Switch off", subject, disabled: off,
+		text: `The VM is switched off at once, and stays off until you start it. ${LIKE_A_POWER_CUT}`,
+		argv: () => ["stop", subject, "--now"],
+	}, {
+		label: "Reset", subject, disabled: off,
+		text: `The VM is switched off at once, and started again. ${LIKE_A_POWER_CUT}`,
+		argv: () => ["restart", subject, "--now"],
+	}, move(unit, preferred), clone(unit)];
+}
+
+/** @param {Unit} unit @returns {Action} */
+export function clone({ unit: subject }) {
+	return {
+		label: "Clone", subject,
+		text: `A new mirrored VM is made as a copy of ${subject}, with its own disks, MAC addresses and TPM. ` +
+			`It stays off, because its guest still has the name and the IP addresses of ${subject}.`,
+		fields: [{ label: "Name of the new VM", value: `${subject.slice(0, 57)}-clone` }],
+		argv: name => ["clone", ...operands(subject, name)],
+	};
 }
 
 /** @param {Unit} unit @returns {Action[]} */

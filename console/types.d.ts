@@ -83,6 +83,8 @@ interface Snapshot {
 	old: boolean;
 }
 
+type NamedSnapshot = Snapshot & { name: string; note: string };
+
 interface Disk {
 	name: string;
 	next: "added" | "removed" | null;
@@ -123,6 +125,8 @@ interface Unit {
 	hardware?: Hardware;
 	backups?: Backups;
 	snapshot?: Snapshot;
+	snapshots?: NamedSnapshot[];
+	libvirt_snapshots?: number;
 	job?: UnitJob;
 	copies: number;
 	planned: boolean;

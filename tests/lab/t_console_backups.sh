@@ -61,7 +61,7 @@ drills() {
 }
 
 restores() {
-	need "a snapshot" eval 'on "$(vm_host)" vmtwin snapshot vm1 --no-freeze && page sees .card "It grows"'
+	need "a snapshot" eval 'on "$(vm_host)" vmtwin snapshot vm1 --no-freeze && page sees li ^unnamed'
 	need "restore asks" ask_newest Restore
 	check "... for the VM's name" says 0 '^1$' page count '#run:disabled'
 	check "... and says what is lost" page sees dialog 'no longer has what it has written since. Its present snapshots go too'

@@ -8,7 +8,7 @@
 . "$test_home/lib/console.sh"
 # shellcheck source=SCRIPTDIR/lib/outcomes.sh
 . "$test_home/lib/outcomes.sh"
-readonly overview="Mirrored virtual machines"
+readonly overview="Mirrored virtual machines" markup='<img src=x> "&'
 
 is_safe() { page sees .headline '^Safe$'; }
 
@@ -41,6 +41,37 @@ while_off() {
 	check "and started there" eval 'clicks "Start: vm1" "vmtwin start vm1" && page sees .banner "SafeRunning on $other"'
 }
 
+power() {
+	local starts
+	starts=$(boots)
+	check "reset" eval 'clicks "Reset: vm1" "vmtwin restart vm1 --now" && is_safe'
+	check "the guest has booted again" wait_for 60 eval '[ "$(boots)" -gt "$starts" ]'
+	check "switch off" eval 'clicks "Switch off: vm1" "vmtwin stop vm1 --now" && page sees .headline "^Stopped$"'
+	need "start" eval 'clicks "Start: vm1" "vmtwin start vm1" && is_safe'
+}
+
+snapshots() {
+	check "a snapshot with a name and a note" eval 'page ask "Make a snapshot: vm1" && page fill Name first && page fill Note "$markup" &&
+		dialog_runs "vmtwin snapshot vm1 first --note '"'\$markup'"'"'
+	check "the note is text" eval 'page sees li "^first <img src=x>" && says 0 "^0$" page count img'
+	need "a second one asks" page ask "Make a snapshot: vm1"
+	check "... for a name" says 0 '^1$' page count '#run:disabled'
+	need "... and is made" eval 'page fill Name second && dialog_runs "vmtwin snapshot vm1 second" && page sees li ^second'
+	need "a third one" eval 'page ask "Make a snapshot: vm1" && page fill Name third && dialog_runs "vmtwin snapshot vm1 third" && page sees li ^third'
+	looks_well snapshots
+	check "the middle one is deleted" eval 'clicks "Delete the snapshot: vm1, second" "vmtwin snapshot vm1 second --delete" &&
+		page sees "ul[aria-label=Snapshots]" "^third(?!.*second).*first"'
+	check "a revert names what it gives up" eval 'page ask "Revert: vm1, first" && page sees dialog "given up: third\." && page type vm1'
+	check "... and leaves the first" eval 'dialog_runs "vmtwin revert vm1 first --yes" && page sees "ul[aria-label=Snapshots]" ^first && is_safe'
+}
+
+clones() {
+	check "clone" clicks "Clone: vm1" "vmtwin clone vm1 vm1-clone"
+	check "it is off" eval 'page open "$overview" && page sees .banner "1 VM is stopped on purpose"'
+	looks_well clones
+	need "vm1's page" page open vm1
+}
+
 renames() {
 	check "rename" eval 'page ask "Rename: vm1" && page type web && dialog_runs "vmtwin rename vm1 web"'
 	check "the page goes to the new name" eval 'page sees h1 "^web$" && is_safe'
@@ -50,5 +81,5 @@ need "vmtwin-watch" watch_begins
 browser_start
 visit "$(second)"
 need "vm1's page" page open vm1
-for part in ${VT_PARTS:-hardware while_off renames}; do "$part"; done
+for part in ${VT_PARTS:-hardware while_off power snapshots clones renames}; do "$part"; done
 check "no error in the page" page unharmed

@@ -17,7 +17,7 @@ need "vmtwin-watch" watch_begins
 browser_start
 visit "$(second)"
 need "the revert will have to wait" hold_records "$host"
-need "it is begun by clicks" eval 'page open vm1 && page ask "Revert: vm1" && page type vm1 && page press "#run"'
+need "it is begun by clicks" eval 'page open vm1 && page ask "Revert: vm1, unnamed" && page type vm1 && page press "#run"'
 need "it has stopped the VM" wait_for 60 is_in_phase "$host" replacing
 visit "$(second)"
 check "the new page says that the VM is off" page sees .headline '1 VM off for a job'

@@ -15,10 +15,10 @@ readonly images=${vm_dir%/*} overview="Mirrored virtual machines"
 snapshots() {
 	local reads
 	check "make a snapshot" clicks "Make a snapshot: vm1" "vmtwin snapshot vm1" "the snapshot is made"
-	check "the page has its size" page sees dd 'iB on each host'
+	check "the page has its size" page sees li '^unnamed.*iB on each host'
 	looks_well snapshot
 	check "so has the overview" eval 'page open "$overview" && page sees td.why "Snapshot made" && page open vm1'
-	need "revert asks" page ask "Revert: vm1"
+	need "revert asks" page ask "Revert: vm1, unnamed"
 	check "... for the VM's name" says 0 '^1$' page count '#run:disabled'
 	page type vm1 >/dev/null
 	looks_well revert
@@ -27,14 +27,14 @@ snapshots() {
 	check "revert" dialog_runs "vmtwin revert vm1 --yes" "is as it was"
 	need "the guest is back" read_back $((reads + 1))
 	check "the page has not called the VM down" lacks 'Down|no reason' page recorded
-	need "revert asks again" eval 'page ask "Revert: vm1" && page type vm1'
+	need "revert asks again" eval 'page ask "Revert: vm1, unnamed" && page type vm1'
 	need "the snapshot is four days old" on "$(vm_host)" bash -c 'date -d "4 days ago" +%s >"$1/vmtwin-snapshot/time"' - "$vm_dir"
 	check "the open dialog notices that it is another one" page sees dialog 'no longer the state'
 	check "... and runs nothing" says 0 '^1$' page count '#run:disabled'
 	page close >/dev/null
 	check "the overview warns of it" eval 'page open "$overview" && page sees td.why "Old snapshot made 4 days ago"'
 	looks_well snapshot-old
-	check "delete it" eval 'page open vm1 && clicks "Delete the snapshot: vm1" "vmtwin snapshot vm1 --delete" "is deleted"'
+	check "delete it" eval 'page open vm1 && clicks "Delete the snapshot: vm1, unnamed" "vmtwin snapshot vm1 --delete" "is deleted"'
 	check "the page has none" page sees .card 'There is none'
 }
 
