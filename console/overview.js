@@ -205,7 +205,6 @@ function unprotectedCard(state) {
 
 /** @param {State} state */
 export function overview(state) {
-	const openFirst = [...site.events].sort((a, b) => Number(Boolean(a.ended)) - Number(Boolean(b.ended)));
 	return [
 		h("div.title", {}, h("h1", { id: "top", tabindex: -1 }, "Mirrored virtual machines"), liveNote()),
 		staleBanner() || siteBanner(state),
@@ -217,6 +216,6 @@ export function overview(state) {
 		thirdCard(state), sparesCard(state),
 		unprotectedCard(state),
 		!state.update && site.admin && state.units.length > 0 && updateCard(state),
-		card("Recent events", eventList(openFirst.slice(0, EVENTS_SHOWN))),
+		card("Recent events", eventList(site.events, EVENTS_SHOWN)),
 	];
 }

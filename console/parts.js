@@ -132,11 +132,12 @@ function endNote({ ended, end_text: text, over }) {
 	return over ? h("p.note", {}, `${date(over)}: This is over.`) : null;
 }
 
-/** They are ordered by the time that is shown, the newest first. @param {SiteEvent[]} events */
-export function eventList(events) {
+/** Open alarms are chosen first. They are ordered by the time that is shown, the newest first. @param {SiteEvent[]} events @param {number} count */
+export function eventList(events, count) {
 	if (events.length === 0)
 		return h("p.note", {}, "Nothing has happened yet.");
-	const shown = events.map(asItStands).sort((a, b) => b.began - a.began);
+	const openFirst = [...events].sort((a, b) => Number(Boolean(a.ended)) - Number(Boolean(b.ended)));
+	const shown = openFirst.slice(0, count).map(asItStands).sort((a, b) => b.began - a.began);
 	return h("ul.events", {}, shown.map(event => h("li", {},
 		h("span.note", {}, date(event.began)),
 		h("span", {}, eventBadge(event)),

@@ -126,7 +126,7 @@ export function unitPage(state, name) {
 		h("div", { hidden: !decision }, decision),
 		h("div.columns", {}, hardwareCard(unit), snapshotCard(unit), mirrorCard(unit), chartCard(unit), settingsCard(unit, state),
 			backupCard(unit), drillCard(unit), failoverCard(unit),
-			card("Events", eventList(site.events.filter(event => event.unit === name).slice(0, EVENTS_SHOWN)))),
+			card("Events", eventList(site.events.filter(event => event.unit === name), EVENTS_SHOWN))),
 		outputCard("Explanation", ["explain", name], unit),
 		outputCard("Log", ["log", name, "-n", LOG_LINES], unit),
 	];

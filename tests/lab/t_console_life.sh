@@ -21,6 +21,7 @@ hardware() {
 	need "the definition asks" eval 'page ask "Change the definition: vm1" && page type "--add-device --rng \"/dev/urandom"'
 	check "... for whole quotations" says 0 '^1$' page count '#run:disabled'
 	check "... and is changed" eval 'page type "--add-device --rng \"/dev/urandom\"" && dialog_runs "vmtwin edit vm1 -- --add-device --rng /dev/urandom"'
+	check "its event, which every account can read, leaves the options out" page sees .events 'The job vmtwin edit vm1 \.\.\. is done'
 	check "the page says what waits" page sees '#pending' 'to 256.0 MiB, processors go from 1 to 2, drive .* is added, other devices'
 	looks_well pending
 	check "so does the overview" eval 'page open "$overview" && page sees td.vm "1 processor.*Changes wait for a restart" && page open vm1'

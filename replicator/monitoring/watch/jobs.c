@@ -15,10 +15,14 @@
 #define OVERLAP_NS (10 * VT_NS_PER_S)
 
 /* Every account reads the history, and options that are passed on may have a password. */
-static int public_length(const char *command)
+static void describe(const struct vt_job_end *end, struct alarm_event *e)
 {
-	const char *passed_on = strstr(command, " -- -");
-	return (int)(passed_on ? (size_t)(passed_on - command) : strlen(command));
+	const char *command = end->job.command, *dashes = strstr(command, " -- ");
+	if (dashes)
+		vt_message(e->text, sizeof e->text, "The job `%.*s %s ...` %s.",
+			   (int)(dashes - command), command, end->unit, end->ending);
+	else
+		vt_message(e->text, sizeof e->text, "The job `%s` %s.", command, end->ending);
 }
 
 /* The id follows from the job, so that a restarted vmtwin-watch does not record it again. */
@@ -38,8 +42,7 @@ static void record_end(const struct vt_job_end *end, void *ctx)
 		return;
 	snprintf(e.unit, sizeof e.unit, "%s", end->unit);
 	snprintf(e.host, sizeof e.host, "%s", w->report[0].host);
-	vt_message(e.text, sizeof e.text, "The job `%.*s` %s.", public_length(command), command,
-		   end->ending);
+	describe(end, &e);
 	alarm_merge(&w->history, &e);
 }
 
