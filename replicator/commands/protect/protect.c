@@ -501,7 +501,7 @@ enum exit_code protect_one(struct protect *p)
 	if (p->left_off)
 		job_print(&p->job, "is off, and stays off until the job is finished");
 	if_interrupted(p, "belongs to the cluster, and its copy to the other host goes on");
-	if (code != EX_DONE || job_is_relayed())
+	if (code != EX_DONE || (job_is_relayed() && p->job.kind == VT_JOB_PROTECT))
 		return code;
 	if (p->dry_run) {
 		puts("nothing was changed (--dry-run)");

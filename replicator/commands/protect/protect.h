@@ -39,7 +39,7 @@ struct protect {
 
 /*
  * Makes the VM p->job.subject the unit p->unit, adds it to the cluster, and waits until both hosts
- * are green (with DRBD, until the VM runs). A dry run or a relayed command does not wait. Returns
+ * are green (with DRBD, until the VM runs). A dry run or a relayed `protect` does not wait. Returns
  * an exit code, and has printed the error.
  */
 enum exit_code protect_one(struct protect *p);
