@@ -62,6 +62,11 @@ check "cloud: its image stands alone, and has the new size" says 0 '^\[214748364
 	eval 'on host1 qemu-img info --output=json "$images/cloud/cloud-vda.qcow2" | jq -c "[.\"virtual-size\", .\"backing-filename\"]"'
 check "no image is left in the pool" says_nothing on host1 find "$images" -maxdepth 1 -type f
 check "the user's image is unchanged" are_equal "$before" "$(originals)"
+need "an installer that waits for its start" new_vm host1 late --stay-off -- "${small[@]}" --cdrom /srv/in/install.iso --disk /srv/in/cloud.qcow2
+need "late: it is booted past the cluster" eval 'virsh_on host1 start late && wait_for 60 has_said late BOOT 1'
+need "late: it is taken over, and restarted" eval 'job host1 start late && job host1 restart late'
+check "late: the installer does not meet that guest's data" eval 'wait_for 60 has_said late BOOT 2 && has_said late I 0'
+need "late: it makes way" job host1 stop late
 need "host1 loses its power" lab power-cut "$lab_name" host1
 need "cloud: host2 has the unit" wait_for 200 says 0 . on host2 findmnt "$images/cloud"
 need "cloud: it starts there" job host2 start cloud

@@ -42,12 +42,14 @@ char *vm_installer_prepare(const struct vm *vm, const char *xml)
 void vm_installer_note_begun(const struct vm *vm)
 {
 	const char *due = IN_FOLDER(vm, FIRST_BOOT_DUE);
+	if (!vm->directory[0] || access(due, F_OK) != 0)
+		return;
 	int rc = dir_move(due, IN_FOLDER(vm, FIRST_BOOT_BEGUN), false);
 	if (rc < 0)
 		vm_unit_log(vm, "the installer will boot again, because %s cannot be renamed: %s",
 			    due, strerror(-rc));
 	else
-		vm_unit_log(vm, "the VM boots for the first time, as virt-install has prepared it");
+		vm_unit_log(vm, "the VM boots for the first time");
 }
 
 bool vm_installer_has_run(const struct vm *vm)

@@ -13,7 +13,7 @@
  * removes the files of a first boot that is over.
  */
 char *vm_installer_prepare(const struct vm *vm, const char *xml);
-/* Records that the VM runs with that definition. */
+/* Records that the first boot, if one was due, is no longer. */
 void vm_installer_note_begun(const struct vm *vm);
 /* Returns true if the VM's last boot was its installer's, whose reboot ends QEMU. */
 bool vm_installer_has_run(const struct vm *vm);

@@ -291,6 +291,8 @@ enum ocf_code vm_start(struct ocf_run *run, struct guard_note *note, void *arg)
 				vm->domain, what);
 	if (seen == VM_RUNNING || seen == VM_PAUSED || seen == VM_IN_JOB || seen == VM_FULL) {
 		vm_finish_live_move(vm, dom);
+		vm_installer_note_begun(
+		    vm); /* a guest that `virsh start` has booted has data too */
 		return OCF_SUCCESS;
 	}
 	if (vm->unit)
