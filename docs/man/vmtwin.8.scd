@@ -176,6 +176,9 @@ revert or restore that has begun to replace files.
 	Makes the protected VM _NAME_ as a copy of _UNIT_, which may run meanwhile. The clone has its own disks and NVRAM, a new TPM, UUID, MAC
 	addresses and generation id, and no snapshots. It stays off. The command says if the new TPM will lock BitLocker.
 
+	*--snapshot* _SNAPSHOT_
+		Copies the disks, the definition and the NVRAM as this snapshot has them.
+
 	*--no-freeze*
 		Does not ask the guest's agent to freeze its file systems.
 

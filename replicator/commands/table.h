@@ -23,7 +23,7 @@ COMMAND(protect, "protect", GROUP_SET_UP, "[VM]",
 COMMAND(new, "new", GROUP_SET_UP, "NEW_UNIT [OPTION...]", "stay-off directory=DIR dry-run",
 	"make a protected VM with the options of virt-install", .root = true, .relayed = true,
 	.miscount = "name the VM, and give virt-install's options; see `vmtwin new --help`")
-COMMAND(clone, "clone", GROUP_SET_UP, "UNIT NEW_UNIT", "no-freeze directory=DIR",
+COMMAND(clone, "clone", GROUP_SET_UP, "UNIT NEW_UNIT", "snapshot=SNAPSHOT no-freeze directory=DIR",
 	"make a protected copy of a VM", .root = true, .relayed = true,
 	.miscount = "name a unit and its clone, as in `vmtwin clone vm1 vm2`")
 ELSEWHERE("check", GROUP_SET_UP, "vmtwin-config",

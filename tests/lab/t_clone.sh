@@ -30,21 +30,26 @@ check "nothing is left of these" has_no_trace_of bad
 
 need "vm1 gets a large disk" job "$host" add-disk vm1 200G
 need "... writes to it" eval 'on_vdb "write -P 1 0 64k" && on_vdb flush'
-need "... gets a snapshot" job "$host" snapshot vm1
-need "... and writes more" eval 'on_vdb "write -P 2 150G 64k" && on_vdb flush'
+need "... gets a snapshot" job "$host" snapshot vm1 one
+need "... writes more" eval 'on_vdb "write -P 3 150G 128k" && on_vdb flush'
+need "... gets another one" job "$host" snapshot vm1 two
+need "... and writes again" eval 'on_vdb "write -P 2 150G 64k" && on_vdb flush'
 need "a setting" job "$host" set vm1 restarts=7
 boots=$(boots) began_ms=$(now_ms)
 need "it is cloned from the other host" says 0 "is off, because its guest has .* of vm1" job "$second" clone vm1 vm2
+check "vm2 is green by then, and off" eval 'is_green_unit vm2 && denies domain_runs_on "$host" vm2'
 timely "the holes cost nothing" $(($(now_ms) - began_ms)) 90000
 check "vm1 has gone on" eval 'goes_on 5 && test "$(boots)" = $boots'
-check "vm2 is green, and off" eval 'is_green_unit vm2 && denies domain_runs_on "$host" vm2'
-check "it has the data of both layers" eval 'holds vm2/vm2-vdb.qcow2 1 0 && holds vm2/vm2-vdb.qcow2 2 150G'
-check "... and no snapshot" says_nothing on "$host" find "$images/vm2" -name '*snapshot-*' -o -name vmtwin-snapshot
+check "it has the data of all layers" eval 'holds vm2/vm2-vdb.qcow2 1 0 && holds vm2/vm2-vdb.qcow2 2 150G && holds vm2/vm2-vdb.qcow2 3 $((150 << 30 | 65536))'
+check "... and no snapshot" says_nothing on "$host" find "$images/vm2" -name 'vmtwin-snapshot*'
 check "its definition names no file of vm1" lacks "$vm_dir/|/vm1.log" on "$host" virsh dumpxml vm2
 check "it has the setting" on "$second" grep -qx 'restarts = 7' /etc/vmtwin/units/vm2.conf
 need "it starts, and moves" eval 'job "$second" start vm2 && job "$host" move vm2'
 check "its guest finds its records" oracle --wait-found 1 --timeout 60 "$world/console/vm2-vm1.log"
 need "it is deleted" job "$host" delete vm2 --yes
+check "no such snapshot" says 1 "no snapshot 'three', but only: .*one.*nothing was changed" job "$host" clone vm1 vm2 --snapshot three
+need "a snapshot is cloned" job "$second" clone vm1 vm2 --snapshot two
+check "... with the data of its moment" eval 'holds vm2/vm2-vdb.qcow2 1 0 && holds vm2/vm2-vdb.qcow2 3 150G'
 check "vm1 has lost nothing" eval 'goes_on 5 && nothing_lost'
 
 command -v swtpm_setup >/dev/null || { skip "swtpm-tools is not installed"; exit 0; }
@@ -57,6 +62,11 @@ need "it becomes a template" eval 'job "$host" set win stop_tries=1 stop_interva
 need "its clone is warned" says 0 "BitLocker will ask for its recovery key" job "$host" clone win pc
 for path in /domain/uuid //mac/@address //nvram; do check "the clone has its own $path" differ_in "$host" win pc "$path"; done
 check "it has the template's variables" on "$host" cmp "$images/win/win_VARS.fd" "$(value_of "$host" pc //nvram)"
+need "the template gets a snapshot, and other variables" eval 'job "$host" snapshot win clean && on "$host" cp "$images/win/win_VARS.fd" /srv/vars &&
+	on "$host" dd of="$images/win/win_VARS.fd" bs=1 seek=100000 conv=notrunc status=none <<<changed'
+need "that snapshot is cloned" job "$host" clone win old --snapshot clean
+check "... with its own variables" on "$host" cmp /srv/vars "$(value_of "$host" old //nvram)"
+need "the variables are put back" on "$host" cp /srv/vars "$images/win/win_VARS.fd"
 check "the template is still off" denies domain_runs_on "$host" win
 need "both start" eval 'job "$host" start pc && job "$host" start win'
 check "the clone has its own generation id" are_different "$(value_of "$host" win //genid)" "$(value_of "$host" pc //genid)"

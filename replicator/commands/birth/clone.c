@@ -20,20 +20,27 @@
 #include "vm/disks/volume.h"
 #include "vm/files/file.h"
 #include "vm/inventory/edits.h"
+#include "vm/snapshot/state.h"
 
 struct clone {
 	const char *snapshot; /* its name, or NULL for the VM as it is */
 	bool freeze;
 	struct view view;
-	const char *at; /* where the clone's files are put together */
+	const char *states; /* the snapshot's folder in the view */
+	const char *at;	    /* where the clone's files are put together */
 	char primary[VT_HOST_NAME_MAX + 1];
 };
 
-static bool means(const struct birth *b, const struct job_record *earlier)
+static const char *source_of(const struct birth *b)
 {
 	const struct clone *c = b->ctx;
+	return c->snapshot ? c->snapshot : b->after;
+}
+
+static bool means(const struct birth *b, const struct job_record *earlier)
+{
 	return strcmp(earlier->backup.unit, b->after) == 0 &&
-	       (!c->snapshot || strcmp(earlier->backup.source, c->snapshot) == 0);
+	       strcmp(earlier->backup.source, source_of(b)) == 0;
 }
 
 /* Only the primary is sure to have the newest data, and the last edit of the definition. */
@@ -58,7 +65,7 @@ static enum exit_code choose(struct birth *b)
 	b->host = c->primary;
 	struct job_backup *source = &job->record.backup;
 	g_strlcpy(source->unit, b->after, sizeof source->unit);
-	g_strlcpy(source->source, c->snapshot ? c->snapshot : b->after, sizeof source->source);
+	g_strlcpy(source->source, source_of(b), sizeof source->source);
 	return EX_DONE;
 }
 
@@ -108,6 +115,23 @@ static char *present_definition(const struct birth *b, struct records *r, struct
 	g_autofree char *xml =
 	    records_choose(r, records_truth(r, libvirts), RECORDS_TAKEOVER_AHEAD, fail);
 	return xml ? records_as_files(r, xml) : NULL;
+}
+
+/* Does the same for the moment of the snapshot. */
+static char *snapshot_definition(const struct birth *b, struct records *r, struct vt_fail *fail)
+{
+	struct clone *c = b->ctx;
+	struct snapshot_state state;
+	if (snapshot_read_state(r, &b->original, c->snapshot, &state, fail) < 0)
+		return NULL;
+	c->states = state.folder;
+	DEF_AUTO struct def_vm def = def_read(state.xml);
+	for (const struct def_disk *disk = def.disks; disk; disk = disk->next)
+		if (disk->lasting && disk->no_snapshot)
+			job_print(b->job,
+				  "gets disk %s as it is now, because snapshots leave it out",
+				  disk->target);
+	return records_as_files(r, state.xml);
 }
 
 static enum exit_code check_disks(const struct birth *b, const struct def_vm *def)
@@ -172,10 +196,10 @@ static enum exit_code copy_nvram(struct birth *b, const struct def_vm *def)
 	const struct clone *c = b->ctx;
 	const char *path = def->nvram.file, *name = name_in_unit(b, path);
 	const char *from = name ? VT_WORD("%s/%s", c->view.directory, name) : path;
-	const char *spare =
-	    VT_WORD("%s/" VM_SPARE_DIR "/%s", c->view.directory, vm_file_name(path));
-	if (vm_spare_is_missing(from))
-		from = spare;
+	const char *spares = VT_WORD("%s/" VM_SPARE_DIR, c->view.directory);
+	const char *saved = VT_WORD("%s/%s", c->snapshot ? c->states : spares, vm_file_name(path));
+	if (c->snapshot || vm_spare_is_missing(from))
+		from = saved;
 	if (!path[0] || vm_spare_is_missing(from))
 		return EX_DONE;
 	return birth_copy_file(b->job, from,
@@ -216,7 +240,11 @@ static enum exit_code copy_from_view(struct birth *b)
 				VT_SHELL("vmtwin", "status", b->after));
 	RECORDS_AUTO struct records *r =
 	    records_of_unit(&b->original, c->view.directory, b->job->conn);
-	g_autofree char *xml = present_definition(b, r, &fail);
+	g_autofree char *xml = NULL;
+	if (c->snapshot)
+		xml = snapshot_definition(b, r, &fail);
+	else
+		xml = present_definition(b, r, &fail);
 	if (!xml)
 		return job_fail(b->job, "%s cannot be cloned: %s", b->after, fail.text);
 	return copy_vm(b, xml);
@@ -304,7 +332,8 @@ enum exit_code clone_command(const struct vt_call *call)
 					       .make = make,
 					       .finish = finish};
 	static struct protect p; /* large */
-	struct clone c = {.freeze = !vt_given(call, "no-freeze")};
+	struct clone c = {.snapshot = vt_value(call, "snapshot", NULL),
+			  .freeze = !vt_given(call, "no-freeze")};
 	struct birth b = {.kind = &kind,
 			  .ctx = &c,
 			  .p = &p,
@@ -317,10 +346,11 @@ enum exit_code clone_command(const struct vt_call *call)
 }
 
 const char clone_help[] =
-    "Usage: vmtwin clone UNIT NEW [--no-freeze] [--directory DIR]\n\n"
+    "Usage: vmtwin clone UNIT NEW [--snapshot NAME] [--no-freeze] [--directory DIR]\n\n"
     "Makes the protected VM NEW as a copy of a VM, which may run meanwhile. The clone has its\n"
     "own disks, NVRAM, TPM, UUID, MAC addresses and generation id, and no snapshots. It stays\n"
     "off, because its guest still has the original's name and IP addresses.\n\n"
+    "  --snapshot NAME   copy the VM as this snapshot has it\n"
     "  --no-freeze       do not ask the guest's agent to freeze its file systems for a moment\n"
     "  --directory DIR   the clone's directory (default: beside the original's)\n\n"
     "Exit codes: 0 green, 1 refused or failed, 3 vmtwind does not run, 4 no such unit, 64 wrong\n"

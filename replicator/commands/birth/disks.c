@@ -75,13 +75,13 @@ static struct json_object *describe(const struct vt_layer *l, const struct stat 
 	return node;
 }
 
-/* The lowest layer decides, because the others are only overlays of snapshots. */
+/* The lowest layer gives the options, because the others are only overlays. */
 static void take_layer(struct copy *c, const struct vt_layer *l, const struct stat *st)
 {
 	bool qcow2 = strcmp(format_of(l), "qcow2") == 0;
 	if (c->layers++ == 0)
 		g_strlcpy(c->top, l->now, sizeof c->top);
-	c->format = strcmp(format_of(l), "raw") == 0 ? "raw" : "qcow2";
+	c->format = c->layers == 1 && strcmp(format_of(l), "raw") == 0 ? "raw" : "qcow2";
 	c->cluster = qcow2 ? l->head.cluster : 0;
 	c->preallocated = qcow2 && (uint64_t)st->st_size >= l->head.disk_bytes;
 	c->bytes += (uint64_t)st->st_blocks * 512;
