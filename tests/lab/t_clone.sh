@@ -35,11 +35,12 @@ need "... writes more" eval 'on_vdb "write -P 3 150G 128k" && on_vdb flush'
 need "... gets another one" job "$host" snapshot vm1 two
 need "... and writes again" eval 'on_vdb "write -P 2 150G 64k" && on_vdb flush'
 need "a setting" job "$host" set vm1 restarts=7
-boots=$(boots) began_ms=$(now_ms)
+booted=$(boots) began_ms=$(now_ms)
 need "it is cloned from the other host" says 0 "is off, because its guest has .* of vm1" job "$second" clone vm1 vm2
 check "vm2 is green by then, and off" eval 'is_green_unit vm2 && denies domain_runs_on "$host" vm2'
 timely "the holes cost nothing" $(($(now_ms) - began_ms)) 90000
-check "vm1 has gone on" eval 'goes_on 5 && test "$(boots)" = $boots'
+check "vm1 has gone on" goes_on 5
+check "... without a boot" are_equal "$booted" "$(boots)"
 check "it has the data of all layers" eval 'holds vm2/vm2-vdb.qcow2 1 0 && holds vm2/vm2-vdb.qcow2 2 150G && holds vm2/vm2-vdb.qcow2 3 $((150 << 30 | 65536))'
 check "... and no snapshot" says_nothing on "$host" find "$images/vm2" -name 'vmtwin-snapshot*'
 check "its definition names no file of vm1" lacks "$vm_dir/|/vm1.log" on "$host" virsh dumpxml vm2

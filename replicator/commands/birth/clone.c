@@ -194,13 +194,16 @@ static enum exit_code copy_media(struct birth *b, const struct def_vm *def, stru
 static enum exit_code copy_nvram(struct birth *b, const struct def_vm *def)
 {
 	const struct clone *c = b->ctx;
-	const char *path = def->nvram.file, *name = name_in_unit(b, path);
+	const char *path = def->nvram.file;
+	if (!path[0])
+		return EX_DONE;
+	const char *name = name_in_unit(b, path);
 	const char *from = name ? VT_WORD("%s/%s", c->view.directory, name) : path;
 	const char *spares = VT_WORD("%s/" VM_SPARE_DIR, c->view.directory);
 	const char *saved = VT_WORD("%s/%s", c->snapshot ? c->states : spares, vm_file_name(path));
 	if (c->snapshot || vm_spare_is_missing(from))
 		from = saved;
-	if (!path[0] || vm_spare_is_missing(from))
+	if (vm_spare_is_missing(from))
 		return EX_DONE;
 	return birth_copy_file(b->job, from,
 			       VT_WORD("%s/%s", c->at, name ? name : vm_file_name(path)));
