@@ -36,12 +36,13 @@ check "a revert says what it gives up" says 1 'goes back to its snapshot two .*g
 
 need "a middle one is deleted while the VM runs" says 0 'snapshot two is deleted' job "$second" snapshot vm1 two --delete
 check "... and the others are as they were" eval 'are_intact unnamed three four && has_overlays 3'
+need "so is a newest one" eval 'job "$host" snapshot vm1 five && put 9 && job "$host" snapshot vm1 five --delete'
 need "so is the oldest" job "$host" snapshot vm1 unnamed --delete
 check "... and the others are as they were" eval 'are_intact three four && has_overlays 2'
 reads=$(founds)
 need "the power fails" lab power-cut "$lab_name" "$host"
 need "the VM is taken over" is_taken_over "$reads"
-check "it has lost nothing" eval 'nothing_lost && has 1 2 3 4 5 && has_state 5'
+check "it has lost nothing" eval 'nothing_lost && has 1 2 3 4 5 9 && has_state 5'
 host=$(vm_host) second=$(second)
 
 need "state 6" enters 6

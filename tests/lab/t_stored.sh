@@ -49,7 +49,10 @@ comes_back() { # RELEASE ENGINE
 }
 
 uses_snapshot() { # RELEASE
-	need "the snapshot of $1 is reverted to" boots_by revert vm1 --yes
+	need "two more snapshots follow that of $1" eval 'job host1 snapshot vm1 second && job host1 snapshot vm1 third'
+	check "... which is the first of their line" says 0 '^snapshot unnamed of vm1' eval 'job host1 snapshot vm1 --list | head -n 1'
+	need "the second one is deleted" job host1 snapshot vm1 second --delete
+	need "the snapshot of $1 is reverted to" boots_by revert vm1 unnamed --yes
 	check "... so later writes are gone" not follows "$site/vm1.log"
 	need "... and it is deleted" job host1 snapshot vm1 --delete
 	check "... with all its files" says_nothing on "$(vm_host)" find "$vm_dir" -maxdepth 1 -name 'vmtwin-snapshot*'
