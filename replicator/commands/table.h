@@ -92,7 +92,8 @@ COMMAND(repair_disks, "repair-disks", GROUP_VMS, "UNIT", "",
 	"repair images that a crash has left dirty", .root = true, .relayed = true, .rare = true)
 
 #define GROUP_SNAPSHOT "Snapshots"
-COMMAND(snapshot, "snapshot", GROUP_SNAPSHOT, "[UNIT] [SNAPSHOT]", "list delete no-freeze note=TEXT",
+COMMAND(snapshot, "snapshot", GROUP_SNAPSHOT, "[UNIT] [SNAPSHOT]",
+	"list delete no-freeze note=TEXT",
 	"keep a VM's present state, as before an update of its guest",
 	.root = true, .relayed = true,
 	.miscount = "name the unit, and the snapshot in one word. A longer text goes into --note")
