@@ -78,6 +78,9 @@ static bool is_new(const char *list, const char *step)
 	const char *with = getenv("VT_STEP_WITH"), *random = strstr(step, "part-");
 	if (!random)
 		random = strstr(step, "/proc/");
+	const char *last = strrchr(step, ' ');
+	if (!random && strstr(step, "renameat") && !last[strspn(last, " 0123456789")])
+		random = last; /* the event of a job's end is named by its time */
 	const char *overlay = strstr(step, "vmtwin-snapshot");
 	if (!random && overlay && strstr(overlay, "-vd"))
 		random = strstr(overlay, "-vd") + strlen("-vda");
@@ -194,6 +197,10 @@ FINE_STEP(int, virDomainSuspend, "", (void *dom), dom)
 FINE_STEP(int, virDomainResume, "", (void *dom), dom)
 FINE_STEP(void *, virDomainSnapshotCreateXML, "", (void *dom, const char *xml, unsigned flags), dom,
 	  xml, flags)
+FINE_STEP(int, virDomainBlockCommit, disk,
+	  (void *dom, const char *disk, const char *base, const char *top, unsigned long bandwidth,
+	   unsigned flags),
+	  dom, disk, base, top, bandwidth, flags)
 FINE_STEP(int, virDomainBlockJobAbort, disk, (void *dom, const char *disk, unsigned flags), dom,
 	  disk, flags)
 FINE_STEP(int, virDomainGetBlockJobInfo, disk,
