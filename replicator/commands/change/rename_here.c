@@ -90,8 +90,8 @@ static int check(struct part *p, struct vt_fail *fail)
 static int save_renamed(struct part *p, struct vt_fail *fail)
 {
 	const char *directory = p->job.conf.directory;
-	RECORDS_AUTO struct records *r = records_of_unit(&p->job.conf, directory, p->job.conn);
-	if (records_lock(r, LOCK_MS, fail) < 0)
+	RECORDS_AUTO struct records *r = definition_lock(&p->job, fail);
+	if (!r)
 		return fail->code;
 	virDomainPtr dom = vm_domain_of_unit(p->job.conn, &p->renamed, fail);
 	if (!dom)

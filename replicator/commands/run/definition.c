@@ -11,7 +11,7 @@
 #define LOCK_MS 30000
 #define DEFINITION (VIR_DOMAIN_XML_INACTIVE | VIR_DOMAIN_XML_SECURE)
 
-static struct records *lock_records(const struct job *job, struct vt_fail *fail)
+struct records *definition_lock(const struct job *job, struct vt_fail *fail)
 {
 	RECORDS_AUTO struct records *r =
 	    records_of_unit(&job->conf, job->conf.directory, job->conn);
@@ -20,11 +20,22 @@ static struct records *lock_records(const struct job *job, struct vt_fail *fail)
 	return g_steal_pointer(&r);
 }
 
+int definition_keep_aside(const struct job *job, const struct records *r, const char *libvirts)
+{
+	if (records_edit_of(r, libvirts) != RECORDS_EDITED_ASIDE)
+		return 0;
+	job_print(job,
+		  "libvirt on %s had an edit that the unit does not have; it is kept as "
+		  "%s" RECORDS_ASIDE,
+		  job->self, r->definition);
+	return records_keep_aside(r, libvirts);
+}
+
 /* An edit that libvirt has already is taken over or kept, as a start would do. */
 int definition_give_to_libvirt(const struct job *job, struct vt_fail *fail)
 {
 	g_autofree char *libvirts = NULL;
-	RECORDS_AUTO struct records *r = lock_records(job, fail);
+	RECORDS_AUTO struct records *r = definition_lock(job, fail);
 	if (!r)
 		return fail->code;
 	virDomainPtr dom = vm_domain_of_unit(job->conn, &job->conf, fail);
@@ -35,13 +46,8 @@ int definition_give_to_libvirt(const struct job *job, struct vt_fail *fail)
 		virDomainFree(dom);
 	}
 	int rc = records_settle(r, libvirts, RECORDS_START);
-	if (rc >= 0 && records_edit_of(r, libvirts) == RECORDS_EDITED_ASIDE) {
-		rc = records_keep_aside(r, libvirts);
-		job_print(job,
-			  "libvirt on %s had an edit that the unit does not have; it is kept as "
-			  "%s" RECORDS_ASIDE,
-			  job->self, r->definition);
-	}
+	if (rc >= 0)
+		rc = definition_keep_aside(job, r, libvirts);
 	if (rc < 0)
 		return vt_fail(fail, rc, "cannot save %s: %s", r->definition, strerror(-rc));
 	return records_define(r, job->conn, fail);
@@ -51,15 +57,17 @@ enum exit_code definition_open(struct disks *d)
 {
 	struct vt_fail fail = {};
 	struct job *job = &d->job;
-	if (d->dom)
-		return EX_DONE;
-	if (vm_tending_lock(job->unit, LOCK_MS) < 0) /* until this process ends */
+	d->tending = vm_tending_lock(job->unit, LOCK_MS);
+	if (d->tending < 0)
 		return job_fail(job, "the VM is just being started; try again when it runs");
-	if (qemu_proc_find(job->conf.domain) <= 0 && definition_give_to_libvirt(job, &fail) < 0)
+	bool is_off = !d->dom && qemu_proc_find(job->conf.domain) <= 0;
+	if (is_off && definition_give_to_libvirt(job, &fail) < 0)
 		return job_fail(job, "%s", fail.text);
-	d->dom = vm_domain_of_unit(job->conn, &job->conf, &fail);
+	if (!d->dom)
+		d->dom = vm_domain_of_unit(job->conn, &job->conf, &fail);
 	if (!d->dom)
 		return job_fail(job, "%s", fail.text);
+	records_note_unedited(job->conf.domain, RECORDS_ANY_SUM);
 	return disks_refresh(d);
 }
 
@@ -89,7 +97,7 @@ enum exit_code definition_save(struct disks *d)
 {
 	struct vt_fail fail = {};
 	d->job.changed = d->job.awaits_status = true;
-	RECORDS_AUTO struct records *r = lock_records(&d->job, &fail);
+	RECORDS_AUTO struct records *r = definition_lock(&d->job, &fail);
 	if (!r || save(d, r, &fail) < 0)
 		return job_fail(&d->job, "%s", fail.text);
 	return disks_refresh(d);

@@ -5,6 +5,7 @@
 #include <libvirt/virterror.h>
 #include <stdlib.h>
 #include <sys/stat.h>
+#include <unistd.h>
 
 #include "vm/disks/disks.h"
 #include "vm/disks/restoring.h"
@@ -161,6 +162,8 @@ static enum exit_code change(void *ctx)
 		code = open_domain(d);
 	if (code == EX_DONE)
 		code = d->change(d);
+	if (d->tending > 0)
+		close(d->tending);
 	def_free(&d->live);
 	def_free(&d->defined);
 	if (d->dom)

@@ -126,6 +126,8 @@ enum records_edit records_edit_of(const struct records *r, const char *libvirts)
 	/* A note may be older than the last save from this host's libvirt. */
 	if (here && comment->intact && !lacks_image(r, &theirs))
 		return RECORDS_EDITED;
+	if (has_note && noted == RECORDS_ANY_SUM)
+		return RECORDS_UNEDITED;
 	if (has_note ? noted == records_libvirt_sum(theirs.name) : !was_here)
 		return RECORDS_UNEDITED;
 	return RECORDS_EDITED_ASIDE;

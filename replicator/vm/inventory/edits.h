@@ -30,6 +30,11 @@ int records_keep_aside(const struct records *r, const char *libvirts);
 uint64_t records_libvirt_sum(const char *domain);
 /* Notes that the file with this checksum has no edit that the unit lacks. */
 void records_note_unedited(const char *domain, uint64_t sum);
+/*
+ * In place of a checksum: a job is changing the file. If a power cut keeps that change from the
+ * unit, it is not mistaken for a person's.
+ */
+#define RECORDS_ANY_SUM UINT64_MAX
 /* Notes that the records' definition is the one that this host's libvirt has. */
 void records_note_saved(const struct records *r);
 

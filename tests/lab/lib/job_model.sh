@@ -267,6 +267,7 @@ settle() {
 		read -r host command <<<"$advised"
 		[ -n "$command" ] || continue
 		[[ $command != 'vmtwin '@(revert|restore|delete|remove-disk)* ]] || command+=' --yes'
+		[[ $command != 'vmtwin remove-disk'* ]] || command="vmtwin stop vm1 && $command" # after a takeover the guest has that disk
 		echo "on $host: $command"
 		on "$host" timeout 400 bash -c "$command" </dev/null 2>&1 | tee -a "$world/all-said"
 		[ "${PIPESTATUS[0]}" = 0 ] || tell_state || return
