@@ -2,8 +2,8 @@
 # shellcheck shell=bash disable=SC2016,SC2154 # sourced by run after lib/test.sh
 # Guest: sector
 # Afterwards: any state
-# The jobs on a line of snapshots are killed at each of their steps. In the soak the primary also loses its power at each step, and otherwise at
-# the worst one. The VM and the other snapshots keep their content, and the same command finishes the job. VT_FAULTS chooses between kill and cut.
+# The jobs on a line of snapshots are killed, and the primary loses its power: in the soak at each of their steps, and otherwise at the worst
+# one. The VM and the other snapshots keep their content, and the same command finishes the job. VT_FAULTS chooses between kill and cut.
 
 # shellcheck source=SCRIPTDIR/lib/snapshot_line.sh
 . "$test_home/lib/snapshot_line.sh"
@@ -14,7 +14,7 @@ no_program_runs() { denies on "$(primary)" pgrep -x qemu-img; }
 # each_step WORST JUDGE WORD...: runs the command again and again, each time up to a later step.
 each_step() {
 	local host victim=kill count=0 with='' name=$5
-	[[ $how == kill || $VT_SOAK == yes ]] || with=$1
+	[ "$VT_SOAK" = yes ] || with=$1
 	rm -f "$world/steps"
 	for (( ; ; count++)); do
 		host=$(primary)
@@ -39,7 +39,7 @@ need "the oldest snapshot" makes "$(vm_host)" one
 for how in ${VT_FAULTS:-kill cut}; do
 	need "$how: three more snapshots" eval 'enters 2 && makes host1 two && enters 3 && makes host1 three && enters 4 && makes host1 four'
 	need "$how: state 5" eval 'enters 5 && becomes_green'
-	each_step "GetBlockJobInfo vdb" 'runs_with 5 && are_intact one three four' snapshot vm1 two --delete
+	VT_STEP_AFTER="BlockCommit vdb" each_step "GetBlockJobInfo vdb" 'runs_with 5 && are_intact one three four' snapshot vm1 two --delete
 	check "$how: it is gone" eval 'are_intact one three four && has_overlays 3'
 
 	need "$how: the VM is stopped" eval 'wait_for 60 is_green && job host1 stop vm1'
@@ -51,7 +51,7 @@ for how in ${VT_FAULTS:-kill cut}; do
 	check "$how: it has its state" eval 'is_in 5 && has 1 2 3 4 5 && are_intact one five && has_overlays 2'
 
 	need "$how: a newer snapshot" eval 'enters 6 && makes host1 six && enters 7 && job host1 stop vm1'
-	each_step "unlink $vm_dir/vmtwin-snapshot." 'would_have 7 && are_intact one five' snapshot vm1 six --delete
+	VT_STEP_AFTER="qemu-img commit" each_step "renameat .inventory.json" 'would_have 7 && are_intact one five' snapshot vm1 six --delete
 	need "$how: yet another" makes host1 seven
 	each_step "renameat vm1.xml" 'are_intact one' revert vm1 one --yes
 	need "$how: the VM starts again" job host1 start vm1
