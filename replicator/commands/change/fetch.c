@@ -10,7 +10,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "commands/screen/screen.h"
+#include "commands/job/way.h"
 
 #define PIECE (1 << 20)
 #define SILENCE_S 120 /* after which the other host counts as gone */
@@ -40,16 +40,16 @@ struct carrier {
 static void *carry(void *carrier)
 {
 	struct carrier *c = carrier;
-	screen_carry(&c->tunnel, c->socket[1]);
+	way_carry(&c->tunnel, c->socket[1]);
 	shutdown(c->socket[1], SHUT_RDWR);
 	return NULL;
 }
 
 /* Returns the descriptor to use until carrier_end(), or a negative errno. */
-static int carrier_begin(struct carrier *c, const struct screen_way *way, const char *ticket,
+static int carrier_begin(struct carrier *c, const struct way *way, const char *ticket,
 			 const char *peer_address, struct vt_fail *fail)
 {
-	int rc = screen_meet(&c->tunnel, way, ticket, peer_address, fail);
+	int rc = way_meet(&c->tunnel, way, ticket, peer_address, fail);
 	if (rc == 0 && socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, c->socket) < 0)
 		rc = vt_fail(fail, -errno, "no socket: %s", strerror(errno));
 	if (rc < 0) {
@@ -157,10 +157,10 @@ static int write_file(const struct job *job, const struct fetch *file, int from,
 static int copy_from_peer(struct job *job, const struct fetch *file, const char *to,
 			  struct vt_fail *fail)
 {
-	struct screen_way way;
+	struct way way;
 	struct carrier carrier;
 	const char *ticket = VT_WORD("%016" PRIx64, vt_random_u64());
-	if (screen_find_way(&way, &job->conf, fail) < 0 ||
+	if (way_find(&way, &job->conf, fail) < 0 ||
 	    ask(job, file->host, VT_WORD("%s\n%s\n%s", file->path, ticket, way.address), fail) < 0)
 		return fail->code;
 	int from = carrier_begin(&carrier, &way, ticket, job->output, fail);
@@ -192,10 +192,10 @@ int fetch_copy(struct job *job, const struct fetch *file, const char *to, struct
 static int send_file(const struct vt_call *call, int file, uint64_t bytes, struct vt_fail *fail)
 {
 	struct vt_unitconf unit;
-	struct screen_way way;
+	struct way way;
 	struct carrier carrier;
 	if (vt_unitconf_load(&unit, VT_UNIT_DIR, call->unit, fail) < 0 ||
-	    screen_find_way(&way, &unit, fail) < 0)
+	    way_find(&way, &unit, fail) < 0)
 		return fail->code;
 	puts(way.address);
 	fflush(stdout);

@@ -55,7 +55,7 @@ static int ask(struct screen *s, const char *text, struct vt_fail *fail)
 
 static int describe(struct screen *s, struct vt_fail *fail)
 {
-	struct screen_way way;
+	struct way way;
 	if (!is_elsewhere(s))
 		return screen_describe(&s->job.conf, s->kind, s->detail, fail);
 	int rc = ask(s, screen_kind_names[s->kind], fail);
@@ -63,7 +63,7 @@ static int describe(struct screen *s, struct vt_fail *fail)
 		return rc;
 	vt_replace_control_chars(s->job.output);
 	g_strlcpy(s->detail, s->job.output, sizeof s->detail);
-	return screen_find_way(&way, &s->job.conf, fail);
+	return way_find(&way, &s->job.conf, fail);
 }
 
 /* ---- one connection -------------------------------------------------------------------------- */
@@ -84,7 +84,7 @@ static int carry_here(struct screen *s, int viewer, struct vt_fail *fail)
 	if (fd < 0)
 		return fd;
 	if (is_carrier(s)) {
-		screen_carry_here(viewer, fd);
+		way_carry_here(viewer, fd);
 		_exit(0);
 	}
 	close(fd);
@@ -94,18 +94,18 @@ static int carry_here(struct screen *s, int viewer, struct vt_fail *fail)
 /* The ticket is no secret: the tunnel's key is derived from it and the cluster's key. */
 static int carry_from_elsewhere(struct screen *s, int viewer, struct vt_fail *fail)
 {
-	struct screen_way way;
+	struct way way;
 	struct link_tunnel tunnel;
 	const char *ticket = VT_WORD("%016" PRIx64, vt_random_u64());
-	int rc = screen_find_way(&way, &s->job.conf, fail);
+	int rc = way_find(&way, &s->job.conf, fail);
 	if (rc == 0)
 		rc = ask(s, VT_WORD("%s\n%s\n%s", screen_kind_names[s->kind], ticket, way.address),
 			 fail);
 	if (rc < 0)
 		return rc;
-	rc = screen_meet(&tunnel, &way, ticket, s->job.output, fail);
+	rc = way_meet(&tunnel, &way, ticket, s->job.output, fail);
 	if (rc == 0 && is_carrier(s)) {
-		screen_carry(&tunnel, viewer);
+		way_carry(&tunnel, viewer);
 		_exit(0);
 	}
 	link_tunnel_close(&tunnel);

@@ -109,22 +109,22 @@ static int serve(const struct vt_unitconf *unit, enum screen_kind kind, const ch
 		 const char *peer_address, struct vt_fail *fail)
 {
 	char detail[SCREEN_DETAIL];
-	struct screen_way way;
+	struct way way;
 	struct link_tunnel tunnel;
 	int rc = screen_describe(unit, kind, detail, fail);
 	if (rc == 0)
-		rc = screen_find_way(&way, unit, fail);
+		rc = way_find(&way, unit, fail);
 	if (rc < 0)
 		return rc;
 	puts(way.address);
 	fflush(stdout);
 	if (daemon(0, 0) != 0)
 		return vt_fail(fail, -EIO, "no process can be started: %s", strerror(errno));
-	int fd = screen_meet(&tunnel, &way, ticket, peer_address, fail);
+	int fd = way_meet(&tunnel, &way, ticket, peer_address, fail);
 	if (fd == 0)
 		fd = screen_connect(unit, kind, fail);
 	if (fd >= 0) {
-		screen_carry(&tunnel, fd);
+		way_carry(&tunnel, fd);
 		close(fd);
 	} else {
 		vt_unit_log_add(VT_UNIT_LOG(unit->name),

@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* Carries a screen's bytes, through a tunnel like that of a live move or within one host. */
+#include "commands/job/way.h"
+
 #include <errno.h>
+#include <glib.h>
 #include <sys/socket.h>
 #include <unistd.h>
 
-#include "commands/screen/screen.h"
+#include "base/paths.h"
 #include "protocol/ipc/ask_daemon.h"
 #include "protocol/ipc/ask_worker.h"
 
@@ -12,7 +14,7 @@
 #define MEET_MS 10000
 #define PIECE 65536
 
-int screen_find_way(struct screen_way *way, const struct vt_unitconf *unit, struct vt_fail *fail)
+int way_find(struct way *way, const struct vt_unitconf *unit, struct vt_fail *fail)
 {
 	struct vt_kv reply;
 	if (unit->drbd)
@@ -23,7 +25,7 @@ int screen_find_way(struct screen_way *way, const struct vt_unitconf *unit, stru
 		return vt_fail(fail, -ENOTCONN,
 			       "its data link is down; type this on the VM's host");
 	/* The data link listens only on the second host, so the port is free on the first. */
-	*way = (struct screen_way){
+	*way = (struct way){
 	    .listens = vt_unitconf_slot(unit, daemon_word(&reply, "peer")) == 1,
 	    .port = (uint16_t)unit->port,
 	};
@@ -31,8 +33,8 @@ int screen_find_way(struct screen_way *way, const struct vt_unitconf *unit, stru
 	return 0;
 }
 
-int screen_meet(struct link_tunnel *tunnel, const struct screen_way *way, const char *ticket,
-		const char *peer_address, struct vt_fail *fail)
+int way_meet(struct link_tunnel *tunnel, const struct way *way, const char *ticket,
+	     const char *peer_address, struct vt_fail *fail)
 {
 	const struct link_tunnel_config config = {.authkey = VT_AUTHKEY,
 						  .id = ticket,
@@ -40,7 +42,7 @@ int screen_meet(struct link_tunnel *tunnel, const struct screen_way *way, const 
 						  .peer = peer_address,
 						  .port = way->port,
 						  .listens = way->listens,
-						  .purpose = "the VM's screen"};
+						  .purpose = "a screen or a file"};
 	return link_tunnel_open(tunnel, &config, MEET_MS, fail);
 }
 
@@ -49,9 +51,9 @@ static bool goes_on(void *)
 	return true;
 }
 
-void screen_carry(struct link_tunnel *tunnel, int fd)
+void way_carry(struct link_tunnel *tunnel, int fd)
 {
-	struct vt_fail ended; /* the viewer says that */
+	struct vt_fail ended; /* whoever has the other end of fd sees that */
 	link_tunnel_relay(tunnel, fd, goes_on, NULL, MEET_MS, &ended);
 }
 
@@ -83,7 +85,7 @@ static void *copy(void *arg)
 	return NULL;
 }
 
-void screen_carry_here(int one, int other)
+void way_carry_here(int one, int other)
 {
 	struct direction forth = {one, other}, back = {other, one};
 	GThread *thread = g_thread_new(NULL, copy, &forth);
