@@ -3,7 +3,7 @@
 import { openDialog } from "./dialog.js";
 import { h } from "./dom.js";
 import { byHost, isAway, primaryOf, site } from "./site.js";
-import { date, operands } from "./words.js";
+import { date, operands, withOptions } from "./words.js";
 
 const LIKE_A_POWER_CUT = "For its guest that is like a power cut, so use it only if the guest does not shut down.";
 const DRILL_UNPROVEN = 5;
@@ -152,14 +152,14 @@ export function everyday(unit, preferred) {
 	}, move(unit, preferred), clone(unit)];
 }
 
-/** @param {Unit} unit @returns {Action} */
-export function clone({ unit: subject }) {
+/** @param {Unit} unit @param {string} [snapshot] its name @returns {Action} */
+export function clone({ unit: subject }, snapshot) {
 	return {
-		label: "Clone", subject,
-		text: `A new mirrored VM is made as a copy of ${subject}, with its own disks, MAC addresses and TPM. ` +
+		label: "Clone", subject, detail: snapshot,
+		text: `A new mirrored VM is made as a copy of ${snapshot ? `the snapshot ${snapshot}` : subject}, with its own disks, MAC addresses and TPM. ` +
 			`It stays off, because its guest still has the name and the IP addresses of ${subject}.`,
 		fields: [{ label: "Name of the new VM", value: `${subject.slice(0, 57)}-clone` }],
-		argv: name => ["clone", ...operands(subject, name)],
+		argv: name => withOptions(["clone", ...operands(subject, name)], snapshot ? ["--snapshot", snapshot] : []),
 	};
 }
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 // A VM's line of snapshots. They say nothing about a failover, so they change no verdict.
-import { button } from "./actions.js";
+import { button, clone } from "./actions.js";
 import { badge, card, h } from "./dom.js";
 import { jobs } from "./jobs.js";
 import { hostTime, site } from "./site.js";
@@ -80,7 +80,7 @@ function snapshotRow(unit, snapshot) {
 	const facts = time === null
 		? [badge("orange", "Unfinished"), " It is half made or half deleted. Unless a command is still at it, delete it."]
 		: [`${date(time)}, ${age(hostTime() - time)}, ${bytes(snapshot.bytes)} on each host `, old && badge("orange", "Old")];
-	const actions = [...time === null ? [] : [revert(unit, snapshot, time)], remove(unit, snapshot)];
+	const actions = [...time === null ? [] : [revert(unit, snapshot, time), clone(unit, name)], remove(unit, snapshot)];
 	return h("li", {},
 		h("div", {}, h("p", {}, h("strong", {}, name), note && ` ${note}`), h("p.note", {}, facts)),
 		h("span.buttons", {}, actions.map(button)));

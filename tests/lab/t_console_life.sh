@@ -68,7 +68,8 @@ snapshots() {
 
 clones() {
 	check "clone" clicks "Clone: vm1" "vmtwin clone vm1 vm1-clone"
-	check "it is off" eval 'page open "$overview" && page sees .banner "1 VM is stopped on purpose"'
+	check "clone the snapshot" eval 'page ask "Clone: vm1, first" && page type old && dialog_runs "vmtwin clone vm1 old --snapshot first"'
+	check "both are off" eval 'page open "$overview" && page sees .banner "2 VMs are stopped on purpose"'
 	looks_well clones
 	need "vm1's page" page open vm1
 }
