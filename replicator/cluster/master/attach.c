@@ -245,6 +245,6 @@ void master_send_status(struct master_unit *unit)
 	}
 	master_versions_put_for_peer(unit->m, kv);
 	master_ready_put_snapshots(unit, kv, GROUP_STATUS_MAX);
-	master_ready_put_hardware(unit, kv);
+	master_ready_put_hardware(unit, GROUP_STATUS_MAX, kv);
 	master_group_send(unit->m, &msg);
 }

@@ -205,9 +205,9 @@ void master_ready_put_snapshots(const struct master_unit *unit, struct vt_kv *kv
 	vt_snapshots_put_each(&r.snapshots, kv, limit);
 }
 
-void master_ready_put_hardware(const struct master_unit *unit, struct vt_kv *kv)
+void master_ready_put_hardware(const struct master_unit *unit, size_t max_bytes, struct vt_kv *kv)
 {
-	vt_hardware_put(&entry_of(unit)->verdict.hardware, GROUP_STATUS_MAX, kv);
+	vt_hardware_put(&entry_of(unit)->verdict.hardware, max_bytes, kv);
 }
 
 /* A ready host is logged only if it was not ready before. */

@@ -25,7 +25,7 @@ bool master_ready_lacks(const struct master_unit *unit);
 void master_ready_put(const struct master_unit *unit, struct vt_kv *kv);
 /* Adds each of the VM's snapshots, as far as kv then has at most `limit` bytes. */
 void master_ready_put_snapshots(const struct master_unit *unit, struct vt_kv *kv, size_t limit);
-/* Adds the VM's hardware to kv, in any colour, as far as it fits into a status for the peer. */
-void master_ready_put_hardware(const struct master_unit *unit, struct vt_kv *kv);
+/* Adds the VM's hardware to kv, in any colour, as far as kv stays within max_bytes. */
+void master_ready_put_hardware(const struct master_unit *unit, size_t max_bytes, struct vt_kv *kv);
 
 #endif

@@ -23,8 +23,9 @@
 /* A master sends every second; after this much silence its status is not shown. */
 #define MASTER_PEER_SILENCE_MS 5000
 
-#define KEY_MAX 31	/* bytes of a key, see base/data/kv.h */
-#define NEXT_RESERVE 64 /* bytes kept for the keys after the last unit */
+#define KEY_MAX 31	    /* bytes of a key, see base/data/kv.h */
+#define MASTER_RESERVE 2048 /* bytes for the keys before the first unit */
+#define NEXT_RESERVE 64	    /* bytes kept for the keys after the last unit */
 
 /* Makes entries for the units that are configured but were never started here. */
 void master_units_add_configured(struct master *m)
@@ -127,6 +128,17 @@ static void add_peer(struct vt_kv *kv, unsigned n, const struct master_unit *uni
 	add_peer_words(kv, n, unit, node);
 }
 
+/* A unit that fits into no reply would not be shown at all. Prefixes take less than half. */
+static void add_hardware(struct vt_kv *kv, unsigned n, const struct master_unit *unit)
+{
+	struct vt_kv hardware;
+	if (kv->len + MASTER_RESERVE >= VT_KV_MAX)
+		return;
+	vt_kv_init(&hardware);
+	master_ready_put_hardware(unit, (VT_KV_MAX - MASTER_RESERVE - kv->len) / 2, &hardware);
+	add_all(kv, n, "", &hardware);
+}
+
 static void add_unit(struct vt_kv *kv, unsigned n, struct master_unit *unit)
 {
 	const struct master *m = unit->m;
@@ -151,7 +163,6 @@ static void add_unit(struct vt_kv *kv, unsigned n, struct master_unit *unit)
 	master_disk_put(unit, &own);
 	master_ready_put(unit, &own);
 	master_ready_put_snapshots(unit, &own, VT_KV_MAX);
-	master_ready_put_hardware(unit, &own);
 	add_all(kv, n, "", &own);
 	if (unit->has_status) {
 		snprintf(number, sizeof number, "%d", unit->status.score);
@@ -168,6 +179,7 @@ static void add_unit(struct vt_kv *kv, unsigned n, struct master_unit *unit)
 		bool first = strcmp(unit->conf.hosts[0], m->self_name) == 0;
 		add_peer(kv, n, unit, unit->conf.hosts[first ? 1 : 0]);
 	}
+	add_hardware(kv, n, unit);
 }
 
 static void add_master(const struct master *m, struct vt_kv *reply)
