@@ -71,7 +71,8 @@ COMMAND(set, "set", GROUP_VMS, "UNIT [SETTING...]", "dry-run restart",
 	.miscount = "a unit is needed, and KEY=VALUE to change a setting; see `vmtwin set --help`")
 COMMAND(edit, "edit", GROUP_VMS, "UNIT OPTION...", "dry-run",
 	"change a VM's definition with the options of virt-xml", .root = true, .relayed = true,
-	.miscount = "name a unit and options of virt-xml, as in `vmtwin edit vm1 -- --edit --boot hd`")
+	.miscount = "name a unit and options of virt-xml, as in "
+		    "`vmtwin edit vm1 -- --edit --boot hd`")
 COMMAND(rename, "rename", GROUP_VMS, "UNIT NAME", "",
 	"give a VM another name", .root = true, .relayed = true)
 COMMAND(add_disk, "add-disk", GROUP_VMS, "UNIT SIZE", "",
