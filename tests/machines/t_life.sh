@@ -32,7 +32,7 @@ survives_a_power_cut() { # PART
 tpm_install || exit 1
 image_put cloud
 : >>"$world/console/life.log"
-boots_after "it is made" type_line host1 "vmtwin new life -- --memory 256 --osinfo debian11 --import --disk /var/lib/libvirt/images/cloud.qcow2 \
+boots_after "it is made" type_line host1 "vmtwin new life -- --memory 256 --vcpus 1 --osinfo debian11 --import --disk /var/lib/libvirt/images/cloud.qcow2 \
 	$(guest_options life) --boot uefi,firmware.feature0.name=secure-boot,firmware.feature0.enabled=no --tpm default"
 tpm=$(tpm_certificate "$(here)" life)
 need "its TPM has a certificate" test -n "$tpm"
