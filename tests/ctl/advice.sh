@@ -345,6 +345,10 @@ advice_of_explain() {
 	says "$vmtwin" status
 	advised monitoring/status/conditions.c 'vmtwin move %s --restart' 1 # nothing moves in a file; the lab's topic full does it
 	advised monitoring/status/table.c 'vmtwin protect --help'
+	status_of PRIM SECOND
+	printf 'unit0.%s\n' vm-runs=1 'hw=1 0 0 1024 1024 2048 1 1 1' >>"$replay_dir/status"
+	says "$vmtwin" status
+	advised monitoring/status/hardware.c 'vmtwin restart %s' 1 # libvirt does not have this VM; the lab's topic hardware does it
 	says "$vmtwin" status vm9
 	advised commands/inspect/status.c 'vmtwin status' "$any_state"
 	printf 'rc=0\n' >"$replay_dir/status"
