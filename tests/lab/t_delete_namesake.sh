@@ -50,8 +50,9 @@ need "that backup ends" eval 'rm "$world/waits" && wait_for 120 test -s "$world/
 need "restic no longer waits" nas_begins
 need "another VM gets its name" define_namesake
 need "... and is protected" job host1 protect vm1
+need "... and started" job host1 start vm1
 for host in host1 host2; do check "$host: the new VM has no last good backup" lacks 'last good one' job $host status; done
-need "the new VM is off" says 0 'shut off' virsh_on host1 domstate vm1
+need "the new VM is off" eval 'job host1 set vm1 stop_tries=1 && job host1 stop vm1'
 
 for engine in borg restic; do
 	repository=$nas/$engine
