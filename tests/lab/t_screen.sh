@@ -32,8 +32,9 @@ check "a console that is a file" says 1 'no serial console' viewer host2 menu vm
 
 plain_app=$(app_xml)
 app_xml() {
-	sed "s|</os>|<bios useserial='yes'/><bootmenu enable='yes' timeout='65000'/>&|
-		s|</devices>|<console type='pty'/><graphics type='spice' port='-1' tlsPort='-1' autoport='yes'><image compression='off'/></graphics>&|" <<<"$plain_app"
+	local xml=${plain_app/<\/os>/"<bios useserial='yes'/><bootmenu enable='yes' timeout='65000'/></os>"}
+	local screens="<console type='pty'/><graphics type='spice' port='-1' tlsPort='-1' autoport='yes'><image compression='off'/></graphics>"
+	echo "${xml/<\/devices>/"$screens</devices>"}"
 }
 need "a second unit" app_up host1
 need "app runs" wait_for 120 app_runs_on host1

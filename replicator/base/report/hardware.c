@@ -44,7 +44,7 @@ static unsigned put_drives(const struct vt_hardware *h, size_t max_bytes, struct
 	char value[VALUE_TEXT];
 	for (unsigned i = 0; i < h->drives; i++) {
 		const struct vt_hardware_drive *d = &h->drive[i];
-		snprintf(value, sizeof value, "%s %u %s", d->name, d->change, d->medium);
+		snprintf(value, sizeof value, "%s %u %s", d->name, (unsigned)d->change, d->medium);
 		if (!put_device(kv, max_bytes, "drive", i, value))
 			return i;
 	}

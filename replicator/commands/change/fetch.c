@@ -87,7 +87,9 @@ static int look(struct job *job, struct fetch *file, struct vt_fail *fail)
 {
 	if (strcmp(file->host, job->self) == 0) {
 		int fd = open_file(file->path, &file->bytes, fail);
-		return fd < 0 ? fd : close(fd);
+		if (fd >= 0)
+			close(fd);
+		return MIN(fd, 0);
 	}
 	if (!job_is_online(job, file->host))
 		return vt_fail(fail, -ENOTCONN, "that host is away");
@@ -115,7 +117,7 @@ enum exit_code fetch_find(struct job *job, struct fetch *file)
 
 static int copy_bytes(const struct job *job, const struct fetch *file, int from, FILE *to)
 {
-	g_autofree char *piece = g_malloc(PIECE);
+	static char piece[PIECE];
 	struct job_bar bar = {};
 	struct vt_progress now = VT_PROGRESS_NONE;
 	int rc = 0;
@@ -139,7 +141,7 @@ static int copy_bytes(const struct job *job, const struct fetch *file, int from,
 static int write_file(const struct job *job, const struct fetch *file, int from, const char *path,
 		      struct vt_fail *fail)
 {
-	g_autofree char *buffer = g_malloc(PIECE); /* each write waits for the other host */
+	static char buffer[PIECE]; /* each write waits for the other host */
 	FILE *to = fopen(path, "we");
 	if (!to)
 		return vt_fail(fail, -errno, "cannot make %s: %s", path, strerror(errno));

@@ -136,14 +136,10 @@ const char snapshot_help[] =
     "       vmtwin snapshot [UNIT] --list\n\n"
     "Keeps the disks, the definition, the NVRAM and the TPM of the VM as they are now, but not\n"
     "its memory. The VM may run or be off. If the guest has an agent, its file systems are frozen\n"
-    "for that moment. `vmtwin revert` goes back to a snapshot. A VM can have " G_STRINGIFY(
-	VT_SNAPSHOTS_MAX) ", and each but the\n"
-			  "first needs a name. Snapshots grow on both hosts, and are no backups, "
-			  "so delete them soon.\n\n"
-			  "  --note TEXT   keep a line of text with the snapshot\n"
-			  "  --no-freeze   do not freeze; the snapshot is then what a power cut "
-			  "would leave\n"
-			  "  --delete      give the snapshot up; the VM and its other snapshots "
-			  "stay as they are\n"
-			  "  --list        show the name, age, size and note of each "
-			  "snapshot\n\n" DISKS_EXIT_CODES;
+    "for that moment. `vmtwin revert` goes back to a snapshot. A VM can have 8, and each but the\n"
+    "first needs a name. Snapshots grow on both hosts, and are no backups, so delete them soon.\n\n"
+    "  --note TEXT   keep a line of text with the snapshot\n"
+    "  --no-freeze   do not freeze; the snapshot is then what a power cut would leave\n"
+    "  --delete      give the snapshot up; the VM and its other snapshots stay as they are\n"
+    "  --list        show the name, age, size and note of each snapshot\n\n" DISKS_EXIT_CODES;
+_Static_assert(VT_SNAPSHOTS_MAX == 8, "the help names that number");

@@ -126,7 +126,9 @@ enum exit_code snapshot_delete(struct disks *d, const struct snapshot_order *ord
 		return EX_FAILED;
 	const char *name = order->name ? order->name : interrupted_name(job);
 	const struct snapshot_label *label = snapshot_find(&line, name);
-	if (name ? !label && g_strcmp0(name, interrupted_name(job)) != 0 : line.shown.count > 1)
+	bool is_unknown = name && !label && g_strcmp0(name, interrupted_name(job)) != 0;
+	bool is_ambiguous = !name && line.shown.count > 1;
+	if (is_unknown || is_ambiguous)
 		return refuse_name(job, &line, name);
 	if (!name && !label && !job_resumed_phase(job)) {
 		job_print(job, "has no snapshot");

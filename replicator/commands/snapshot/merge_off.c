@@ -25,7 +25,9 @@ struct merge {
 static enum exit_code flush(const struct disks *d, const char *path)
 {
 	int fd = open(path, O_RDONLY | O_CLOEXEC);
-	int error = fd < 0 || fsync(fd) != 0 ? errno : 0;
+	int error = 0;
+	if (fd < 0 || fsync(fd) != 0)
+		error = errno;
 	if (fd >= 0)
 		close(fd);
 	if (error)
@@ -123,7 +125,7 @@ static enum exit_code finish(struct disks *d, const struct merge *m)
 
 enum exit_code snapshot_merge_off(struct disks *d)
 {
-	struct merge m;
+	struct merge m = {};
 	while (begin_next(d, &m) == EX_DONE) {
 		if (!m.overlay[0])
 			return EX_DONE;

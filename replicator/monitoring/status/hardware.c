@@ -35,7 +35,9 @@ static const struct status_host *reporter_of(const struct status_unit *unit)
 const struct vt_hardware *status_hardware_of(const struct status_unit *unit)
 {
 	const struct status_host *h = reporter_of(unit);
-	return weight_of(h) > 0 ? &h->ready.hardware : NULL;
+	if (weight_of(h) > 0)
+		return &h->ready.hardware;
+	return NULL;
 }
 
 /* ---- what waits for a restart ---------------------------------------------------------------- */

@@ -156,7 +156,7 @@ static bool is_in_merge(const struct inventory_disk *disk, const struct inventor
 {
 	const struct inventory_layer *was = inventory_layer_in(old, layer->path);
 	return inventory_is_in_merge(disk, layer) ||
-	       (in_use && was && !old->top->merging && inventory_is_in_merge(old, was));
+	       (in_use && old && was && !old->top->merging && inventory_is_in_merge(old, was));
 }
 
 static void stamp_layers(const struct following *f, struct inventory_disk *disk,

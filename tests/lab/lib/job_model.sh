@@ -54,7 +54,7 @@ words_of() { # JOB
 	restore-new) words=(restore vm1 --as vm2) ;;
 	clone) words=(clone vm1 vm2) ;;
 	new) words=(new vm2 -- --osinfo generic --virt-type qemu --memory 32 --graphics none --network none --import --cloud-init
-		--disk "size=1,backing_store=/srv/cloud.qcow2" --controller usb,model=none) ;;
+		--disk "size=1,backing_store=/srv/cloud.qcow2" --controller "usb,model=none") ;;
 	delete) words=(delete vm2 --yes) ;;
 	standby | unstandby) words=("$1" "$(vm_host)") ;;
 	backup) words=(backup vm1) ;;

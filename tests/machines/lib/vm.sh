@@ -47,14 +47,12 @@ tpm_certificate() { # HOST VM: of its endorsement key, which swtpm makes once
 	on "$1" bash -c 'grep -m1 -aoP "[0-9]{12}Z" /var/lib/libvirt/swtpm/"$(virsh -q domuuid "$1")"/tpm2/tpm2-00.permall | head -n1' - "$2"
 }
 
-# A viewer connects, and then Ctrl-C ends the command. Debian 13's virt-install may choose SPICE, whose server waits for a greeting.
+# A viewer connects, and then Ctrl-C ends the command. virt-install chooses SPICE where QEMU has that.
 screen_answers() { # HOST UNIT
-	says 0 '^(RFB |REDQ)' host "$1" "timeout --preserve-status --signal INT 30 vmtwin screen $2 &
-		timeout 30 python3 -c 'import socket, time
-s = socket.socket(socket.AF_UNIX)
-while s.connect_ex(\"/run/vmtwin/$2.screen\"): time.sleep(0.2)
-s.sendall(b\"REDQ\" + bytes(12))
-print(s.recv(4).decode())' && wait \$!"
+	cp "$repo/tests/lab/viewer.py" "$world/" &&
+		says 0 'a whole picture|channels are linked' host "$1" "timeout --preserve-status --signal INT 40 vmtwin screen $2 >screen.said &
+			while kill -0 \$! && ! grep -q Ctrl-C screen.said; do sleep 0.2; done
+			timeout 30 python3 /run/world/viewer.py \$(grep -om 1 'spice\|vnc' screen.said) /run/vmtwin/$2.screen && wait \$!"
 }
 
 libvirt_prepare() {
