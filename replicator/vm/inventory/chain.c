@@ -49,9 +49,10 @@ static bool drop_merged(const struct records *r, const struct def_disk *defined,
 
 static bool has_merge(const struct inventory_layer *layer)
 {
-	while (layer && !layer->merging)
-		layer = layer->below;
-	return layer && layer->below;
+	for (; layer && layer->below; layer = layer->below)
+		if (layer->merging)
+			return true;
+	return false;
 }
 
 /*

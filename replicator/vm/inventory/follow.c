@@ -252,7 +252,7 @@ static void complete_chain(const struct inventory_disk *disk, const struct inven
 {
 	struct inventory_layer *lowest = inventory_layer_above(disk, NULL);
 	const struct inventory_layer *was = inventory_layer_in(old, lowest->path);
-	if (lowest->missing && was && same(disk->top->path, old->top->path))
+	if (lowest->missing && old && was && same(disk->top->path, old->top->path))
 		lowest->below = was->below;
 }
 

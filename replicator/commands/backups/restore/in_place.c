@@ -11,6 +11,7 @@
 #include "base/unit_paths.h"
 #include "commands/backups/restore/restore.h"
 #include "commands/job/ask.h"
+#include "commands/job/copies.h"
 #include "commands/job/gate.h"
 #include "commands/job/may_stop.h"
 #include "commands/job/phase.h"
@@ -89,6 +90,8 @@ static enum exit_code confirm(const struct place *p)
 			  job_starts_vm(job) ? "is shut down for that and then started"
 					     : "stays off",
 			  job->conf.directory);
+	if (!r->yes && copies_find_snapshots(job).count > 0)
+		job_print(job, "its snapshots go there too, and it gets those that the backup has");
 	if (job->vm.node[0] && !job_is_relayed())
 		job_warn_of_data_loss(job, job->primary, r->unit);
 	job->confirmed = true;
