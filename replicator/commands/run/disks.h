@@ -26,7 +26,7 @@ struct disks {
 	/* If the VM is off, `live` is not valid; nor are the others before definition_open(). */
 	virDomainPtr dom;
 	struct def_vm live, defined; /* as they were last read */
-	int tending; /* the lock that definition_open() has taken, if it is above 0 */
+	int tending; /* the lock of vm/running/tending.h, if this is above 0 */
 };
 
 /* Runs the whole job, of which d->change has the steps. Returns the exit code. */

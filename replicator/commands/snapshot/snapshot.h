@@ -63,7 +63,7 @@ enum exit_code snapshot_end_bitmaps(struct job *job, const struct inventory_disk
 /*
  * Locks the unit's records, reads d->live and d->defined again, and lets the inventory follow them
  * in memory. For a VM that is off, both are the definition with which it would start. Returns the
- * records, or NULL with fail. The agent saves and starts nothing until they are freed.
+ * records, or NULL with fail. The agent saves nothing until they are freed.
  */
 struct records *snapshot_look(struct disks *d, struct vt_fail *fail);
 /*

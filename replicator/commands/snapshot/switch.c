@@ -5,18 +5,19 @@
 #include <signal.h>
 #include <unistd.h>
 
+#include "commands/run/definition.h"
 #include "commands/snapshot/snapshot.h"
 #include "vm/disks/disks.h"
 #include "vm/inventory/edits.h"
 #include "vm/running/domain.h"
 #include "vm/running/qemu_proc.h"
 #include "vm/running/quiesce.h"
+#include "vm/running/tending.h"
 
 #define LOCK_MS 30000 /* the agent holds the lock for a moment */
 
 /* ---- a VM that is off ------------------------------------------------------------------------ */
 
-/* A start that is ordered later waits for the records, which the caller has locked. */
 static int check_off(struct job *job, struct vt_fail *fail)
 {
 	if (!job_refresh(job))
@@ -89,13 +90,8 @@ static int save_while_off(struct disks *d, struct records *r, struct vt_fail *fa
 	g_autofree char *libvirts = libvirts_definition(&d->job, NULL);
 	g_autofree char *xml = vm_disks_format_xml(d->defined.doc);
 	int rc = xml ? 0 : -ENOMEM;
-	if (rc == 0 && records_edit_of(r, libvirts) == RECORDS_EDITED_ASIDE) {
-		rc = records_keep_aside(r, libvirts);
-		job_print(&d->job,
-			  "libvirt on %s had an edit that the unit does not have; it is kept as "
-			  "%s" RECORDS_ASIDE,
-			  d->job.self, r->definition);
-	}
+	if (rc == 0)
+		rc = definition_keep_aside(&d->job, r, libvirts);
 	if (rc == 0) {
 		follow_end(d, r, xml);
 		rc = records_write(r, xml, libvirts);
@@ -148,9 +144,11 @@ static char *follow_and_correct(struct disks *d, struct records *r, struct vt_fa
 
 struct records *snapshot_look(struct disks *d, struct vt_fail *fail)
 {
-	RECORDS_AUTO struct records *r =
-	    records_of_unit(&d->job.conf, d->job.conf.directory, d->job.conn);
-	if (records_lock(r, LOCK_MS, fail) < 0 || images_scan(r->images, fail) < 0)
+	/* A start that is under way ends first, and one that is ordered later waits a moment. */
+	if (!d->dom && d->tending <= 0)
+		d->tending = vm_tending_lock(d->job.unit, LOCK_MS);
+	RECORDS_AUTO struct records *r = definition_lock(&d->job, fail);
+	if (!r || images_scan(r->images, fail) < 0)
 		return NULL;
 	if (!d->dom && look_while_off(d, r, fail) < 0)
 		return NULL;
