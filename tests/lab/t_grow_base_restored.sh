@@ -17,6 +17,6 @@ need "a snapshot" job "$host" snapshot vm1
 need "Wednesday's data" put 3
 need "the VM is stopped" job "$host" stop vm1
 need "its disk is enlarged" job "$host" grow-disk vm1 vdb 1G
-need "Monday's image is copied back" on "$host" cp /srv/data.qcow2 "$image"
+need "Monday's image is copied back" eval 'on "$host" cp /srv/data.qcow2 "$image" && on "$host" sync "$image"'
 job "$host" start vm1 >/dev/null 2>&1 || { pass "the start is refused"; exit; }
 check "the disk has Tuesday's data, or else not Wednesday's" eval 'has 2 || not has 3'

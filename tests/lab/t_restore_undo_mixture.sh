@@ -18,7 +18,7 @@ need "Tuesday's data" put 2
 need "a snapshot" job "$host" snapshot vm1
 need "Wednesday's data" put 3
 need "the VM is stopped" job "$host" stop vm1
-need "Monday's image is copied back" on "$host" cp /srv/data.qcow2 "$image"
+need "Monday's image is copied back" eval 'on "$host" cp /srv/data.qcow2 "$image" && on "$host" sync "$image"'
 need "the start is refused" wait_for 75 says fail 'unclear which image' job "$host" status vm1
 need "a backup is restored" eval 'job "$host" restore vm1 --yes >"$world/said"'
 find_kept

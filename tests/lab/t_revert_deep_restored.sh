@@ -18,7 +18,7 @@ need "Wednesday's data" put 3
 need "a snapshot" job "$host" snapshot vm1
 need "Thursday's data" put 4
 need "the VM is stopped" job "$host" stop vm1
-need "Monday's image is copied back" on "$host" cp /srv/data.qcow2 "$image"
+need "Monday's image is copied back" eval 'on "$host" cp /srv/data.qcow2 "$image" && on "$host" sync "$image"'
 need "the start is refused" wait_for 75 says fail 'unclear which image' job "$host" status vm1
 job "$host" revert vm1 --yes >/dev/null 2>&1 || { pass "the revert is refused"; exit; }
 job "$host" start vm1 >/dev/null 2>&1 || { pass "the start is still refused"; exit; }

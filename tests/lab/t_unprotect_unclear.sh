@@ -13,7 +13,7 @@ need "Monday's backup" on "$host" qemu-img convert -U -O qcow2 "$image" /srv/dat
 need "an overlay by hand" virsh_on "$host" snapshot-create-as vm1 night --disk-only --atomic --no-metadata --diskspec vda,snapshot=no
 need "Tuesday's data" put 2
 need "the VM is stopped" job "$host" stop vm1
-need "Monday's image is copied back" on "$host" cp /srv/data.qcow2 "$image"
+need "Monday's image is copied back" eval 'on "$host" cp /srv/data.qcow2 "$image" && on "$host" sync "$image"'
 said=$(job "$host" unprotect vm1 2>&1) && { fail "unprotect refuses" "$said"; exit; }
 note "$said"
 if on "$host" crm_resource --resource vm1 --locate >/dev/null 2>&1; then
