@@ -514,6 +514,10 @@ advice_of_usage() {
 	advised commands/table.h 'vmtwin stop UNIT'
 	says "$vmtwin" grow-disk vm1
 	advised commands/table.h 'vmtwin grow-disk vm1 vda 200G' 1 # libvirt does not have this VM
+	says "$vmtwin" new
+	advised commands/table.h 'vmtwin new --help'
+	says "$vmtwin" clone vm1
+	advised commands/table.h 'vmtwin clone vm1 vm2' 1
 	says "$vmtwin" edit vm1
 	advised commands/table.h 'vmtwin edit vm1 -- --edit --boot hd' 1
 }
