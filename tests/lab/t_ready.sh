@@ -86,7 +86,7 @@ standby_has_just_ended() {
 
 changed_while_off() {
 	need "the VM is stopped" pcs_on "$host" resource disable vm1 --wait=90
-	check "a move is refused" says 1 "vm1 is set to stay off" judged "$host"
+	check "a move to its own host changes nothing" says 0 "vm1 is on $host already, and off" judged "$host"
 	check "they stay green" shows "$second" "$host  *PRIM  *green"
 	need "it is changed" virsh_on "$host" desc vm1 --config changed
 	check "that is saved" wait_for 30 on "$second" grep -q '<description>changed<' "$store/data/vm1.xml"
