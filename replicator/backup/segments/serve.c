@@ -47,6 +47,7 @@ static _Noreturn void serve(const struct serve_options *o, int parent)
 	if (!fuse || chdir(o->source) < 0 || fuse_mount(fuse, o->at) != 0 ||
 	    write(parent, "", 1) != 1)
 		_exit(1);
+	vt_child_silence();
 	if (o->has_threads)
 		fuse_loop_mt(fuse, NULL);
 	else

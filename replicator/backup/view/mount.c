@@ -12,6 +12,7 @@
 #include <unistd.h>
 
 #include "backup/view/internal.h"
+#include "base/os/child.h"
 
 #define FOR_EVER_S 1e9
 #define REST_MIN_NS 2000000u /* shorter rests are added up */
@@ -157,11 +158,6 @@ static void *begin(struct fuse_conn_info *, struct fuse_config *config)
 	return server();
 }
 
-/* libfuse would print that an unmount has aborted a request. view_die() says what is a failure. */
-static void say_nothing(enum fuse_log_level, const char *, va_list)
-{
-}
-
 void *view_mount(void *ctx)
 {
 	static const struct fuse_operations operations = {.init = begin,
@@ -179,7 +175,7 @@ void *view_mount(void *ctx)
 	struct fuse *fuse = fuse_new(&args, &operations, sizeof operations, s);
 	if (!fuse || fuse_mount(fuse, s->directory) != 0)
 		view_die(s, -EIO, "it cannot be mounted at %s", s->directory);
-	fuse_set_log_func(say_nothing);
+	vt_child_silence();
 	view_set_priority(0, 7);
 	if (write(s->parent, "", 1) == 1)
 		fuse_loop(fuse);

@@ -43,6 +43,13 @@ pid_t vt_child_fork(void)
 	return pid < 0 ? -errno : pid;
 }
 
+void vt_child_silence(void)
+{
+	FILE *null = fopen("/dev/null", "we");
+	if (null)
+		stderr = null;
+}
+
 static bool has_ended(pid_t pid)
 {
 	siginfo_t info = {};

@@ -35,6 +35,11 @@ void *vt_child_memory(size_t size);
  */
 pid_t vt_child_fork(void);
 /*
+ * Discards what libraries print in a child that has another way to report. libfuse calls perror()
+ * for a request that an unmount has aborted. The descriptor stays, for the report of a crash.
+ */
+void vt_child_silence(void);
+/*
  * Waits up to limit_ms for the child, reaps it, and returns its exit code, or -ECHILD if a signal
  * ended it. A child that is late is killed, which may take VT_CHILD_DEATH_MS more, and the result
  * is -ETIMEDOUT. A negative pid is returned unchanged.

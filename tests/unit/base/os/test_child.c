@@ -5,6 +5,7 @@
 #include <errno.h>
 #include <poll.h>
 #include <signal.h>
+#include <stdio.h>
 #include <sys/mman.h>
 #include <sys/resource.h>
 #include <unistd.h>
@@ -73,10 +74,30 @@ static void it_ends_with_its_parent(void **)
 	assert_true(is_deserted(ends));
 }
 
+static void a_silenced_one_prints_no_error(void **)
+{
+	int ends[2];
+	char heard[64] = "";
+	assert_int_equal(pipe(ends), 0);
+	pid_t pid = vt_child_fork();
+	if (pid == 0) {
+		dup2(ends[1], STDERR_FILENO);
+		vt_child_silence();
+		perror("a library");
+		fflush(NULL);
+		_exit(write(STDERR_FILENO, "a crash", 7) != 7);
+	}
+	assert_int_equal(vt_child_finish(pid, LONG_MS), 0);
+	assert_true(read(ends[0], heard, sizeof heard - 1) > 0);
+	assert_string_equal(heard, "a crash");
+	assert_true(is_deserted(ends));
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {cmocka_unit_test(it_answers_even_without_descriptors),
 					   cmocka_unit_test(a_late_one_is_killed),
+					   cmocka_unit_test(a_silenced_one_prints_no_error),
 					   cmocka_unit_test(it_ends_with_its_parent)};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }
