@@ -20,6 +20,13 @@ static inline void require(int holds)
 		abort();
 }
 
+static inline int is_one_line(const char *text)
+{
+	while ((unsigned char)*text >= ' ')
+		text++;
+	return *text == '\0';
+}
+
 /* The bytes as a text of exactly that size, to be freed. */
 static inline char *text_of(const uint8_t *data, size_t size)
 {

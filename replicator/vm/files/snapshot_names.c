@@ -9,7 +9,6 @@
 #include "base/os/read_file.h"
 #include "base/os/replace.h"
 #include "base/text/json.h"
-#include "base/text/json_read.h"
 #include "base/text/shell.h"
 #include "base/text/text.h"
 #include "vm/files/file.h"
@@ -43,7 +42,7 @@ bool snapshot_folder_of_overlay(const char *path, char out[SNAPSHOT_FOLDER_MAX])
 	return len > 0 && name[len] == '-';
 }
 
-static void take_label(struct snapshot_label *label, const struct json_object *json)
+void snapshot_take_label(struct snapshot_label *label, const struct json_object *json)
 {
 	struct vt_snapshot *shown = &label->shown;
 	const char *name = vt_json_get_text(json, "name");
@@ -62,7 +61,7 @@ static int read_label(const char *path, struct snapshot_label *label, struct vt_
 	if (!json && errno != ENOENT && errno != EBADMSG)
 		return vt_fail(fail, -errno, "cannot read %s: %s", path, strerror(errno));
 	int64_t format = vt_json_get_number(json, "format");
-	take_label(label, json);
+	snapshot_take_label(label, json);
 	json_object_put(json);
 	if (format > FORMAT)
 		return vt_fail(fail, -ENOTSUP, "%s is from a later release of vmtwin", path);

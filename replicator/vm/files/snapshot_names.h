@@ -8,6 +8,7 @@
 
 #include "base/log.h"
 #include "base/report/snapshot.h"
+#include "base/text/json_read.h"
 
 /* The folder of a snapshot that was made when the VM had none. Any other has ".NUMBER" too. */
 #define SNAPSHOT_DIR "vmtwin-snapshot"
@@ -32,6 +33,8 @@ bool snapshot_is_folder(const char *name);
  */
 bool snapshot_folder_of_overlay(const char *path, char out[SNAPSHOT_FOLDER_MAX]);
 
+/* Replaces the name, note and number in *label by those that are valid in the untrusted json. */
+void snapshot_take_label(struct snapshot_label *label, const struct json_object *json);
 /*
  * Reads a folder in `files`, which need not exist. Returns 0, or a negative errno with the reason
  * in fail if it is unknown whether the snapshot is whole. *label is filled in either way.

@@ -3,6 +3,8 @@
 #include "tests/unit/scratch.h"
 
 #include <errno.h>
+#include <sched.h>
+#include <sys/mount.h>
 #include <unistd.h>
 
 #include "base/text/shell.h"
@@ -377,6 +379,28 @@ static void an_edit_counts_where_the_definition_was_saved(void **)
 	assert_int_equal(records_edit_of(r, edited), RECORDS_EDITED_ASIDE);
 }
 
+/* In a mount namespace of its own, because the host keeps these notes outside of the unit. */
+static void a_change_by_a_job_is_no_edit_of_a_person(void **)
+{
+	if (geteuid() != 0 || unshare(CLONE_NEWNS) != 0 ||
+	    mount(NULL, "/", NULL, MS_REC | MS_PRIVATE, NULL) != 0 ||
+	    mount("none", "/var/lib", "tmpfs", 0, NULL) != 0) {
+		print_message("it needs root for a mount\n");
+		skip();
+	}
+	runs_on(VDA("@/disk"));
+	run("$c new 1M");
+	g_autofree char *edited = domain("", VDA("@/new"));
+	records_note_unedited("vm1", RECORDS_ANY_SUM);
+	assert_int_equal(records_edit_of(r, edited), RECORDS_EDITED);
+	run("sed -i s/vda/vdc/ vm1.xml");
+	read_again();
+	assert_int_equal(records_edit_of(r, edited), RECORDS_UNEDITED);
+	records_note_unedited("vm1", 1);
+	assert_int_equal(records_edit_of(r, edited), RECORDS_EDITED_ASIDE);
+	assert_int_equal(umount("/var/lib"), 0);
+}
+
 #define TEST(name) cmocka_unit_test_setup_teardown(name, begin, end)
 
 int main(void)
@@ -400,6 +424,7 @@ int main(void)
 	    TEST(the_file_of_a_backup_is_not_the_vms),
 	    TEST(data_on_one_host_is_recorded),
 	    TEST(an_edit_counts_where_the_definition_was_saved),
+	    TEST(a_change_by_a_job_is_no_edit_of_a_person),
 	};
 	return cmocka_run_group_tests(tests, make, scratch_remove);
 }
