@@ -92,6 +92,7 @@ help:
 	@echo 'bench-drbd   vmtwin beside DRBD, in two machines of QEMU; BENCH_SECONDS=1: one short round'
 	@echo 'bench-backup what a backup costs the guest, and its time, memory and size; needs 50 GiB of space'
 	@echo 'bench-snapshot what a snapshot costs the guest, beside an internal one of qcow2'
+	@echo "bench-life   the time of each job in a VM's life, with 1 and 10 GiB of data; needs 50 GiB of space"
 	@echo "bench-move   a live move beside QEMU's own migration, and what it costs another VM"
 	@echo 'docs         the pages that are written from the code'
 	@echo 'repo         a signed apt repository for Debian 12 and 13, in $(BUILD)/repo (docs/guide/PACKAGES.md)'
@@ -557,13 +558,16 @@ bench-guest:
 	@packaging/deps bench
 	@$(MAKE) --no-print-directory -s -j2 lab-tree guest
 	@VT_BUILD=$(abspath $(BUILD)) tests/bench/guest
-.PHONY: bench-backup bench-snapshot bench-move bench-drbd bench-floor
+.PHONY: bench-backup bench-snapshot bench-life bench-move bench-drbd bench-floor
 bench-move: lab-tree guest $(BUILD)/tests/slow-link
 	@packaging/deps bench
 	@VT_BUILD=$(abspath $(BUILD)) tests/lab/run --soak --token 3000 live_cost
 bench-snapshot: lab-tree guest $(BUILD)/tests/slow-link
 	@packaging/deps bench
 	@VT_BUILD=$(abspath $(BUILD)) tests/lab/run --soak --token 3000 snapshot_cost
+bench-life: lab-tree guest $(BUILD)/tests/slow-link
+	@packaging/deps bench
+	@VT_BUILD=$(abspath $(BUILD)) VMTWIN_LAB_DISK=$${VMTWIN_LAB_DISK:-40G} tests/lab/run --soak --token 3000 life_cost
 bench-backup: lab-tree guest
 	@packaging/deps bench
 	@VT_BUILD=$(abspath $(BUILD)) VMTWIN_LAB_DISK=$${VMTWIN_LAB_DISK:-20G} VT_GUEST_WORDS='vmtwin.rate=5 vmtwin.ring_mib=4' \

@@ -6,12 +6,13 @@
 
 # shellcheck source=SCRIPTDIR/lib/live.sh
 . "$test_home/lib/live.sh"
+# shellcheck source=SCRIPTDIR/lib/figures.sh
+. "$test_home/lib/figures.sh"
 # shellcheck source=SCRIPTDIR/lib/narrow.sh
 . "$test_home/lib/narrow.sh"
 # The short form only shows that the measurement still works.
 mib=${VT_MIB:-$(short_or_long 64 2048)}
 
-figure() { echo "       figure: $*"; }
 busy_s() { awk -v hz="$(getconf CLK_TCK)" '$1 == "cpu" { print ($2 + $3 + $4 + $7 + $8) / hz }' /proc/stat; }
 tell_rate() { # WHAT MS BUSY-BEFORE
 	figure "$1: $(awk -v ms="$2" -v mib="$mib" -v before="$3" -v now="$(busy_s)" \

@@ -6,19 +6,14 @@
 
 # shellcheck source=SCRIPTDIR/lib/snapshot.sh
 . "$test_home/lib/snapshot.sh"
+# shellcheck source=SCRIPTDIR/lib/figures.sh
+. "$test_home/lib/figures.sh"
 # shellcheck source=SCRIPTDIR/lib/narrow.sh
 . "$test_home/lib/narrow.sh"
 # The short form only shows that the measurement still works.
 gib=$(short_or_long 2 100) rounds=$(short_or_long 1 3)
 readonly large=$vm_dir/large.qcow2
 
-figure() { echo "       figure: $*"; }
-timed() { # WHAT COMMAND...
-	local began
-	began=$(now_ms)
-	need "$@"
-	figure "$1: $(($(now_ms) - began)) ms"
-}
 guest_waits() { # WHAT COMMAND...
 	stall_begin
 	need "the guest writes" goes_on

@@ -2,7 +2,9 @@
 # shellcheck shell=bash disable=SC2016,SC2034,SC2154 # sourced by t_backup_cost.sh
 # How the benchmark of backups measures: time, memory, the repository's growth, and commits.
 
-figure() { echo "       figure: $*"; }
+# shellcheck source=SCRIPTDIR/figures.sh
+. "$test_home/lib/figures.sh"
+
 calc() { awk "BEGIN { printf \"%.$1f\", ($2) }"; } # DECIMALS EXPRESSION
 
 # Until its input ends, adds up the peaks of the resident memory of the host's processes. Prints the largest sums in MiB: "VMTWIN ENGINE".
