@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # The command vmtwin: what it refuses, that a refusal changes nothing, that it may be killed anywhere,
 # and what status shows. Needs root. Each test has namespaces of its own, and VT_JOBS of them (4) run side by side.
-# usage: tests/ctl/run.sh [BUILD [TEST...]]; TEST is a function test_TEST, or advice_PART for advice_of_PART in advice.sh
+# usage: tests/ctl/run.sh [BUILD [TEST...]]; TEST is a function test_TEST, or advice_PART for advice_of_PART
 # VT_QUICK=yes leaves out what takes longest: the commands that are killed at each step, and those that messages recommend.
 set -u
 cd "$(dirname "$0")/../.." || exit 1
@@ -32,7 +32,7 @@ if [ "${1:-}" != --inside ]; then
 			replicator/protocol/{ipc/ask_daemon.[ch],core/{advice,reason}.h})
 		recommended=$(tests/ctl/recommended "${advisers[@]}") || fail "the recommended commands cannot be listed"
 		check "recommended commands were found" test -n "$recommended"
-		check "each recommended command is run in advice.sh" says_nothing comm -23 \
+		check "each recommended command is run in advice_*.sh" says_nothing comm -23 \
 			<(cut -d/ -f2- <<<"$recommended" | sort) <(sort "$VT_ADVISED")
 	fi
 	summary
@@ -151,6 +151,10 @@ destroy() { "$vmtwin" destroy vm1 --unit-dir "$units" --keep-data "$@"; }
 . tests/ctl/outcomes.sh
 # shellcheck source=tests/ctl/advice.sh
 . tests/ctl/advice.sh
+# shellcheck source=tests/ctl/advice_cluster.sh
+. tests/ctl/advice_cluster.sh
+# shellcheck source=tests/ctl/advice_data.sh
+. tests/ctl/advice_data.sh
 # shellcheck source=tests/ctl/spelling.sh
 . tests/ctl/spelling.sh
 # shellcheck source=tests/ctl/stored.sh
