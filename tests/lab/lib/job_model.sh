@@ -18,7 +18,7 @@
 readonly kinds=$repo/replicator/base/job/kinds.c slots=6
 readonly unit_files=/etc/vmtwin/units
 declare -A in_snapshot=() # by its name
-model=() in_backup=() last_point='' writes=0 played=()
+model=() in_backup=() last_point='' writes=0 memory_mib=32 played=()
 
 # Like check, but the command may change the model.
 check_here() { # WHAT CMD...
@@ -39,7 +39,7 @@ words_of() { # JOB
 	start | move | tune-disks | repair-disks | protect | unprotect) words=("$1" vm1) ;;
 	move-by-restart) words=(move vm1 --restart) ;;
 	set) words=(set vm1 "restarts=$((writes % 7 + 2))") ;;
-	set-machine) words=(set vm1 "memory=$((writes % 9 + 24))M") ;;
+	set-machine) words=(set vm1 "memory=$((memory_mib - writes % 9))M") ;;
 	edit) words=(edit vm1 -- --edit --metadata "description=written $writes") ;;
 	rename) words=(rename vm1 renamed) ;;
 	remove-disk) words=(remove-disk vm1 "${outside:-vdz}" --yes) ;;
@@ -194,8 +194,9 @@ begin_model() {
 	use_engine borg
 	back_up
 	learn_backup "${model[*]}"
-	cp "$build/lab-tools/step.so" "$world/"
-	need "a cloud image" on_both bash -c 'cp /run/world/guest/vm1.qcow2 /srv/cloud.qcow2 && sync /srv/cloud.qcow2'
+	memory_mib=$(virsh_on "$(vm_host)" dominfo vm1 | awk '/^Max memory/ { print $3 / 1024 }')
+	cp "$build/lab-tools/step.so" "$guest/sector.qcow2" "$world/"
+	need "a cloud image" on_both bash -c 'cp /run/world/sector.qcow2 /srv/cloud.qcow2 && sync /srv/cloud.qcow2'
 }
 
 # ---- the operator ------------------------------------------------------------------------------------------------
