@@ -27,6 +27,8 @@ check "a second name" refuses 64 "name comes before" job host1 new bad -- --name
 check "an option that virt-install lacks" refuses 1 "unrecognized arguments: --colour" new_vm host1 bad -- "${small[@]}" --colour red
 check "a bridge that the other host lacks" refuses 1 "on host2: .*br-none" new_vm host1 bad -- --memory 32 --network bridge=br-none --pxe --disk size=1
 check "a base that is missing" refuses 1 "nothing was changed" new_vm host1 bad -- "${small[@]}" --import --disk size=1,backing_store=/srv/in/none
+need "a large cloud image" on host1 qemu-img create -q -f qcow2 /srv/large.qcow2 2G
+check "a disk that is smaller" refuses 1 "at least size=2" new_vm host1 bad -- "${small[@]}" --import --disk size=1,backing_store=/srv/large.qcow2
 check "a dry run" refuses 0 "go into $images/bad" new_vm host1 bad --dry-run -- "${small[@]}" --pxe --disk size=1
 check "a name that is taken" says 1 "exists already" new_vm host1 vm1 -- "${small[@]}" --pxe --disk size=1
 
@@ -67,6 +69,12 @@ need "late: it is booted past the cluster" eval 'virsh_on host1 start late && wa
 need "late: it is taken over, and restarted" eval 'job host1 start late && job host1 restart late'
 check "late: the installer does not meet that guest's data" eval 'wait_for 60 has_said late BOOT 2 && has_said late I 0'
 need "late: it makes way" job host1 stop late
+need "another one, which goes to the host without its CD" eval 'new_vm host1 away --stay-off -- "${small[@]}" --cdrom /srv/in/install.iso --disk size=1 &&
+	job host1 move away'
+check "away: status shows that move as over" lacks 'under way|not finished' eval 'job host1 status away || true'
+check "away: its installer boots where the CD is" eval 'job host1 start away; wait_for 90 has_said away I 1 && domain_runs_on host1 away'
+check "away: status says how the other host gets the CD" says 1 'vmtwin set away cd=/srv/in/install.iso' job host1 status away
+need "away: it makes way" eval 'job host1 stop away --now && job host1 delete away --yes'
 need "host1 loses its power" lab power-cut "$lab_name" host1
 need "cloud: host2 has the unit" wait_for 200 says 0 . on host2 findmnt "$images/cloud"
 need "cloud: it starts there" job host2 start cloud

@@ -6,6 +6,7 @@
 
 #include "base/text/shell.h"
 #include "vm/definition/first_boot.h"
+#include "vm/disks/media.h"
 #include "vm/files/file.h"
 #include "vm/unit/dirs.h"
 
@@ -37,6 +38,25 @@ char *vm_installer_prepare(const struct vm *vm, const char *xml)
 	if (!first)
 		vm_unit_log(vm, "%s/" FIRST_BOOT_DUE " is damaged, and is not used", folder);
 	return first;
+}
+
+enum ocf_code vm_installer_check(const struct vm *vm, virDomainPtr dom)
+{
+	struct vm_media missing = {};
+	g_autofree char *changes = read_changes(vm, IN_FOLDER(vm, FIRST_BOOT_DUE));
+	if (!changes || !first_boot_ends_at_reboot(changes))
+		return OCF_SUCCESS;
+	g_autofree char *xml = virDomainGetXMLDesc(dom, VM_INACTIVE);
+	g_autofree char *first = vm_installer_prepare(vm, xml);
+	if (first)
+		free(vm_without_media(first, vm_disks_here(vm), &missing));
+	if (missing.count == 0)
+		return OCF_SUCCESS;
+	const char *path = missing.medium[0].path;
+	return ocf_fail(OCF_ERR_GENERIC,
+			"its installer needs %s, which this host lacks; to give it to both hosts: "
+			"%s",
+			path, VT_SHELL("vmtwin", "set", vm->unit, VT_WORD("cd=%s", path)));
 }
 
 void vm_installer_note_begun(const struct vm *vm)

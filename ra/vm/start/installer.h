@@ -13,6 +13,8 @@
  * removes the files of a first boot that is over.
  */
 char *vm_installer_prepare(const struct vm *vm, const char *xml);
+/* Fails if an installer is due, and this host lacks its CD: its only boot would be spent. */
+enum ocf_code vm_installer_check(const struct vm *vm, virDomainPtr dom);
 /* Records that the first boot, if one was due, is no longer. */
 void vm_installer_note_begun(const struct vm *vm);
 /* Returns true if the VM's last boot was its installer's, whose reboot ends QEMU. */

@@ -320,7 +320,9 @@ enum ocf_code vm_start(struct ocf_run *run, struct guard_note *note, void *arg)
 	vm->dom = dom;
 	if (!dom)
 		return code;
-	code = vm_prepare(vm, dom, stale);
+	code = vm_installer_check(vm, dom);
+	if (code == OCF_SUCCESS)
+		code = vm_prepare(vm, dom, stale);
 	if (code == OCF_SUCCESS)
 		code = vm_tpm_bind(vm, dom);
 	if (code != OCF_SUCCESS)

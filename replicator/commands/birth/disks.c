@@ -15,6 +15,7 @@
 #include "vm/disks/disks.h"
 
 #define COPY_MS (7 * 24 * 3600 * 1000)
+#define GIB (UINT64_C(1) << 30)
 #define CP "/bin/cp", "--sparse=always", "--preserve=mode,ownership", "--"
 
 /* How one disk is copied. */
@@ -28,6 +29,7 @@ struct copy {
 	bool preallocated;  /* its base has all its tables, as virt-install makes it */
 	bool renamed;
 	uint64_t bytes;
+	uint64_t top_size, base_size; /* as a guest sees them */
 };
 
 static void free_copy(void *element)
@@ -79,8 +81,11 @@ static struct json_object *describe(const struct vt_layer *l, const struct stat 
 static void take_layer(struct copy *c, const struct vt_layer *l, const struct stat *st)
 {
 	bool qcow2 = strcmp(format_of(l), "qcow2") == 0;
-	if (c->layers++ == 0)
+	c->base_size = qcow2 ? l->head.disk_bytes : (uint64_t)st->st_size;
+	if (c->layers++ == 0) {
 		g_strlcpy(c->top, l->now, sizeof c->top);
+		c->top_size = c->base_size;
+	}
 	c->format = c->layers == 1 && strcmp(format_of(l), "raw") == 0 ? "raw" : "qcow2";
 	c->cluster = qcow2 ? l->head.cluster : 0;
 	c->preallocated = qcow2 && (uint64_t)st->st_size >= l->head.disk_bytes;
@@ -111,12 +116,16 @@ static enum exit_code read_layers(const struct birth_disks *d, struct copy *c)
 	return code;
 }
 
+static bool is_spare(const struct birth_disks *d, const struct copy *c)
+{
+	return d->spare && g_strv_contains(d->spare, c->top);
+}
+
 static bool may_be_renamed(const struct birth_disks *d, const struct copy *c)
 {
 	struct dir_place here, there;
-	return c->layers == 1 && d->spare && g_strv_contains(d->spare, c->top) &&
-	       dir_place(c->top, &there) == 0 && dir_place(d->at, &here) == 0 &&
-	       dir_same_place(&here, &there);
+	return c->layers == 1 && is_spare(d, c) && dir_place(c->top, &there) == 0 &&
+	       dir_place(d->at, &here) == 0 && dir_same_place(&here, &there);
 }
 
 static enum exit_code plan(const struct birth_disks *d, struct copy *c)
@@ -124,6 +133,11 @@ static enum exit_code plan(const struct birth_disks *d, struct copy *c)
 	struct job *job = d->birth->job;
 	if (read_layers(d, c) != EX_DONE)
 		return EX_FAILED;
+	if (is_spare(d, c) && c->base_size > c->top_size)
+		return job_fail(job,
+				"disk %s would lack the end of its image; give it at least "
+				"size=%" PRIu64,
+				c->disk->target, (c->base_size + GIB - 1) / GIB);
 	c->renamed = may_be_renamed(d, c);
 	if (c->renamed || c->disk->encrypted) {
 		c->format = c->disk->image.format[0] ? c->disk->image.format : "raw";

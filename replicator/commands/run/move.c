@@ -44,6 +44,7 @@ static enum exit_code move(struct mover *m, const struct status_unit *unit,
 	job_set_interrupt_message("a move that has begun goes on");
 	if (mover_plan(m) != EX_DONE || mover_run(m) != EX_DONE)
 		return EX_FAILED;
+	job->awaits_status = is_off;
 	if (is_off)
 		job_print(job, "is on %s now, and stays off", m->to);
 	return EX_DONE;

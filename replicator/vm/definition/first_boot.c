@@ -192,10 +192,11 @@ static void apply_part(const struct def_vm *def, const struct part *part, xmlNod
 	set_text(n, path);
 }
 
+/* A CD that a person has inserted since stays. */
 static void apply_medium(const struct def_vm *def, xmlNode *medium, const char *folder)
 {
 	const struct def_disk *drive = def_disk(def, vt_xml_attr(medium, "drive"));
-	if (!drive || !drive->drive)
+	if (!drive || !drive->drive || drive->image.name[0])
 		return;
 	vt_xml_set(drive->image.node, "type", vt_xml_attr(medium, "type"));
 	replace_children(drive->image.node, medium, "source");

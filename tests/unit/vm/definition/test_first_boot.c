@@ -48,6 +48,14 @@ static void a_cd_without_a_boot_order_is_an_installer_too(void **)
 	assert_true(first_boot_ends_at_reboot(changes));
 }
 
+static void a_cd_that_was_inserted_since_stays(void **)
+{
+	boot(DOMAIN("", DESTROY, "<source file='/srv/a.iso'/>"),
+	     DOMAIN("", "", "<source file='/unit/b.iso'/>"));
+	has("/unit/b.iso");
+	lacks("a.iso");
+}
+
 static void a_fetched_kernel_comes_from_the_unit(void **)
 {
 	boot(DOMAIN("<kernel>/scratch/k</kernel><initrd>/scratch/i</initrd><cmdline>a&amp;b</"
@@ -98,6 +106,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 	    cmocka_unit_test(a_cd_boots_once),
 	    cmocka_unit_test(a_cd_without_a_boot_order_is_an_installer_too),
+	    cmocka_unit_test(a_cd_that_was_inserted_since_stays),
 	    cmocka_unit_test(a_fetched_kernel_comes_from_the_unit),
 	    cmocka_unit_test(a_seed_outlasts_a_reboot),
 	    cmocka_unit_test(later_edits_stay),
