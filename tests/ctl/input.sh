@@ -43,7 +43,7 @@ test_usage() {
 	expect 64 "options of virt-xml" "$vmtwin" edit vm1
 	for option in --start --sta --update --connect=x; do expect 64 "only changes the definition" "$vmtwin" edit vm1 -- --edit "$option"; done
 	expect 64 "a password would stand" "$vmtwin" edit vm1 -- --edit --graphics password=secret
-	for name in "" a/b .a "a " "a'b" $'a\e' "$(printf 'a%.0s' {1..128})"; do expect 64 "the new name must" "$vmtwin" rename vm1 "$name"; done
+	for name in "" vmtwin-trial-a vmtwin-drill-a a/b .a "a " "a'b" $'a\e' "$(printf 'a%.0s' {1..128})"; do expect 64 "the new name must" "$vmtwin" rename vm1 "$name"; done
 	expect 64 "not UTF-8" "$vmtwin" rename vm1 $'B\xfcro'
 	expect 3 "vmtwind" "$vmtwin" rename vm1 "Büro (alt)"
 	for name in "before update" ../up .hidden é "$(printf 'x%.0s' {1..33})" ""; do

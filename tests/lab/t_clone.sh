@@ -28,6 +28,9 @@ need "the other host has a VM of that name" on "$second" virsh -q define /dev/st
 check "... which is refused" says 1 "on $second: .*another VM of that name" job "$host" clone vm1 bad
 check "nothing is left of these" has_no_trace_of bad
 
+need "vm1 gets a floppy disk" eval 'truncate -s 1440K "$world/floppy" && virsh_on "$host" attach-disk vm1 /run/world/floppy fda --type floppy --config'
+check "... which its clone would write to" says 1 "shared disk fda.*nothing was changed" job "$host" clone vm1 bad
+need "it loses that" job "$host" edit vm1 -- --remove-device --disk target=fda
 need "vm1 gets a large disk" job "$host" add-disk vm1 200G
 need "... writes to it" eval 'on_vdb "write -P 1 0 64k" && on_vdb flush'
 need "... gets a snapshot" job "$host" snapshot vm1 one

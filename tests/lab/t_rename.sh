@@ -62,3 +62,7 @@ check "libvirt's snapshot can be reverted to" virsh_on "$host" snapshot-revert v
 reads=$(founds)
 check "it starts" eval 'typed start vm1 && read_back $((reads + 1))'
 check "both are green" becomes_green
+
+need "the other host goes into standby" job "$host" standby "$(other "$host")"
+check "a renaming waits only for its VM" says 0 'web: running' job "$host" rename vm1 web
+check "both are green after the standby" eval 'job "$host" unstandby "$(other "$host")" && job "$host" rename web vm1 && becomes_green'

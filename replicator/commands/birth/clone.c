@@ -134,10 +134,19 @@ static char *snapshot_definition(const struct birth *b, struct records *r, struc
 	return records_as_files(r, state.xml);
 }
 
+/* A floppy disk is written to like any other, but is copied only from the unit. */
+static bool is_shared(const struct birth *b, const struct def_disk *disk)
+{
+	if (disk->drive)
+		return !disk->cd && !disk->readonly && disk->image.name[0] &&
+		       !vt_path_inside(disk->image.file, b->original.directory);
+	return disk->written && (!disk->own || disk->image.remote);
+}
+
 static enum exit_code check_disks(const struct birth *b, const struct def_vm *def)
 {
 	for (const struct def_disk *disk = def->disks; disk; disk = disk->next)
-		if (disk->written && (!disk->own || disk->image.remote))
+		if (is_shared(b, disk))
 			return job_fail(b->job,
 					"it would write to %s, the shared disk %s of %s; that disk "
 					"has to be taken out of the original first",

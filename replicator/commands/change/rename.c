@@ -5,6 +5,7 @@
  */
 #include "base/conf/unit_names.h"
 #include "base/conf/unitfile.h"
+#include "base/report/running.h"
 #include "base/unit_paths.h"
 #include "cluster/pacemaker/change.h"
 #include "commands/job/configure.h"
@@ -136,7 +137,11 @@ static enum exit_code report(struct renaming *r)
 	}
 	job->subject = job->unit = unit; /* so the job's end stands in the new log */
 	job_set_interrupt_message("it is renamed, and the cluster goes on starting it");
-	return job_wait(job, unit, JOB_GREEN);
+	if (job_is_in_service(job->crm, peer) && job_is_in_service(job->crm, job->self))
+		return job_wait(job, unit, JOB_GREEN);
+	if (job->record.starts)
+		return job_wait(job, unit, JOB_RUNS);
+	return EX_DONE;
 }
 
 static enum exit_code rename_all(void *ctx)
@@ -174,6 +179,10 @@ static enum exit_code check_name(const char *name)
 	char file[VT_CONF_FILE_MAX] = "directory = /vm\nhosts = a b\n";
 	struct vt_unitconf conf;
 	struct vt_fail fail = {};
+	if (vt_running_is_copy(name))
+		return vt_error(EX_BAD_USAGE,
+				"the new name must not begin with " VT_TRIAL_PREFIX
+				" or " VT_DRILL_PREFIX ", because vmtwin ends such VMs");
 	if (g_regex_match_simple("^[\\pL\\pN]([\\pL\\pN ._+@()-]*[\\pL\\pN)])?\\z", name, 0, 0) &&
 	    vt_unitfile_put(file, "domain", name, &fail) == 0 &&
 	    vt_unitconf_parse(&conf, "vm", file, "", &fail) == 0 && strcmp(conf.domain, name) == 0)

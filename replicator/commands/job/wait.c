@@ -270,10 +270,12 @@ enum exit_code job_wait_as(struct job *job, struct job_waiting *w)
 	if (!w->seen)
 		return vt_error(EX_FAILED, "the state of %s is not known: %s", w->unit,
 				w->fail.text);
-	const struct status_vm *vm = &w->seen->vm;
+	struct status_unit seen = *w->seen;
+	const struct status_vm *vm = &seen.vm;
+	seen.vm.stays_off = w->aim.goal == JOB_GREEN && job_vm_stays_off(&seen, job->crm);
 	struct status_health why = {.host = vm->host, .text = vm->text, .command = vm->command};
 	if (w->aim.goal == JOB_GREEN || vm->wait != STATUS_WAIT_NONE)
-		why = status_health_of(w->seen);
+		why = status_health_of(&seen);
 	return vt_error(EX_FAILED, "%s %s: %s", w->unit, missed[w->aim.goal],
 			VT_ADVICE(.text = why.text[0] ? why.text : "see `vmtwin status`",
 				  .command = why.command, .host = why.host));

@@ -9,6 +9,7 @@
 #include "base/conf/key.h"
 #include "base/conf/unit_names.h"
 #include "base/os/read_file.h"
+#include "base/report/running.h"
 #include "commands/job/domains.h"
 #include "commands/job/gate.h"
 #include "commands/job/phase.h"
@@ -37,7 +38,7 @@ static char *files_of(const struct birth *b)
 
 enum exit_code birth_check_usage(const char *name)
 {
-	if (vt_unit_name_ok(name) && !vt_unit_name_is_reserved(name))
+	if (vt_unit_name_ok(name) && !vt_unit_name_is_reserved(name) && !vt_running_is_copy(name))
 		return EX_DONE;
 	return vt_error(EX_BAD_USAGE,
 			"'%s' can't be a unit's name (small letters, digits, '.', '_', '-')", name);
@@ -66,16 +67,24 @@ static enum exit_code place_in(struct birth *b, const char *parent)
 	return EX_DONE;
 }
 
+static enum exit_code check_in_service(const struct job *job, const char *host)
+{
+	const struct pacemaker_node *node = job_node(job, host);
+	if (node && node->standby)
+		return job_fail(job, "%s is in standby, and cannot mirror a new VM; first run `%s`",
+				host, VT_SHELL("vmtwin", "unstandby", host));
+	return EX_DONE;
+}
+
 static enum exit_code plan(struct birth *b)
 {
 	char parent[DIR_PATH_MAX];
 	struct job *job = b->job;
-	const struct pacemaker_node *self = job_node(job, job->self);
-	if (self && self->standby)
-		return job_fail(job, "%s is in standby, and cannot mirror a new VM; first run `%s`",
-				job->self, VT_SHELL("vmtwin", "unstandby", job->self));
 	if (!protect_find_hosts(b->p))
 		return job_fail(job, "the other host is not known; run `vmtwin setup` first");
+	if (check_in_service(job, job->self) != EX_DONE ||
+	    check_in_service(job, b->p->peer) != EX_DONE)
+		return EX_FAILED;
 	if (!b->after || vt_unitconf_load(&b->original, VT_UNIT_DIR, b->after, NULL) < 0)
 		b->original.name[0] = '\0';
 	if (b->earlier.job.phase == b->kind->protecting && b->earlier.image[0])
