@@ -53,7 +53,7 @@ check "... in the guest" says 0 '>204800</currentMemory>' live
 check "and grows as far as it was started with" says 0 'has 256.0 MiB of memory' typed set vm1 memory=256M
 check "a processor is plugged in" says 0 'has 2 processors' typed set vm1 processors=2
 check "more waits for a restart" says 0 'gets 300.0 MiB of memory after `vmtwin restart vm1`' typed set vm1 memory = 300M
-check "a dry run shows the difference" says 0 '^\+.*<title>web</title>' typed edit vm1 --dry-run -- --edit --metadata title=web
+check "a dry run shows the difference" says 0 '^\+ *<title>web</title>$' typed edit vm1 --dry-run -- --edit --metadata title=web
 check "... and changes nothing" neither_has '<title>'
 check "a title is set" says 0 'vmtwin restart vm1' typed edit vm1 -- --edit --metadata 'title=<web> & co'
 check "... as text" both_have '<title>&lt;web&gt; &amp; co</title>'
@@ -62,8 +62,12 @@ check "memory that no host has is refused" is_refused 'to spare' set vm1 memory=
 need "only this host has a bridge" on "$host" ip link add br7 type bridge
 check "a card on it is refused" is_refused "on $(other "$host"): .*br7" edit vm1 -- --add-device --network bridge=br7
 need "an image outside of the unit" on "$host" truncate -s 8M /srv/outside.raw
-check "it is refused as a disk" is_refused 'would not be mirrored' edit vm1 -- --add-device --disk /srv/outside.raw
+check "it is refused as a disk" is_refused 'would not be mirrored; first copy' edit vm1 -- --add-device --disk /srv/outside.raw
 check "... and as a CD" is_refused 'vmtwin set vm1 cd=/srv/outside.raw' edit vm1 -- --edit target=hda --disk /srv/outside.raw
+check "an image that it has is refused" is_refused 'could not start then' edit vm1 -- --add-device --disk "$vm_dir/vm1.qcow2"
+need "virsh accepts it" virsh_on "$host" attach-disk vm1 "$vm_dir/vm1.qcow2" vdz --subdriver qcow2 --config
+check "... but status does not" wait_for 60 says 1 'which vda has too.*--remove-device --disk target=DISK' typed status
+check "its advice works" eval 'typed edit vm1 -- --remove-device --disk target=vdz && becomes_green'
 check "another name is refused" is_refused 'vmtwin rename vm1 web' edit vm1 -- --edit --metadata name=web
 check "virt-xml's refusal is shown" is_refused 'virt-xml: .*nonsense' edit vm1 -- --edit --memory nonsense=1
 check "a CD that is not there is refused" is_refused '/root/none.iso cannot be read' set vm1 cd=/root/none.iso
@@ -80,6 +84,9 @@ check "it is unplugged" typed remove-disk vm1 vdb --yes
 check "the guest has it no more" lacks vdb live
 check "its image is listed" says 0 unused/vm1-vdb.qcow2 typed leftovers vm1
 check "... with its data" on "$host" qemu-io -r -c 'read -q -P 7 0 64k' "$vm_dir/unused/vm1-vdb.qcow2"
+check "it is taken back" says 0 "taken back as $vm_dir/vm1-vdb.qcow2" typed edit vm1 -- --add-device --disk "$vm_dir/unused/vm1-vdb.qcow2,target=vdb"
+check "... so the definition names no leftover" eval 'both_have "$vm_dir/vm1-vdb.qcow2" && neither_has unused/'
+need "it is removed again" typed remove-disk vm1 vdb --yes
 check "the last disk stays" is_refused 'only disk' remove-disk vm1 vda --yes
 
 reads=$(founds)
@@ -96,4 +103,9 @@ check "the guest has it" cd_is_whole
 check "the CD is ejected" says 0 'is set aside' typed set vm1 cd=
 check "the drive is empty" are_equal - "$(disk_of "$host" hda)"
 check "... in both copies" neither_has '\.iso'
+check "a CD is taken back" says 0 "has $vm_dir/vmtwin-cd/more.iso" typed set vm1 "cd=$vm_dir/unused/more.iso"
+need "a snapshot has it" typed snapshot vm1
+check "... so it is not set aside" lacks 'set aside' typed set vm1 cd=
 check "nothing that the guest wrote is lost" nothing_lost
+need "the VM is reverted" typed revert vm1 --yes
+check "the guest has the snapshot's CD" cd_is_whole

@@ -223,8 +223,7 @@ struct host_domain {
 	char abandoned[VT_PATH_MAX]; /* snapshot_abandoned_overlay(); "": there is none */
 
 	struct vm_only_copy only_copy;
-	char
-	    refused[500]; /* why the agent would refuse a start, by the records; "": it would not */
+	char refused[500]; /* why a start would fail, by the records; "": it would not */
 	/* The first file that it needs, and the first medium, on a share that does not answer. */
 	struct host_hanging {
 		char path[VT_PATH_MAX]; /* "": there is none */

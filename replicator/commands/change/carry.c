@@ -4,6 +4,7 @@
 #include "base/os/read_file.h"
 #include "base/unit_paths.h"
 #include "cluster/errand/lack.h"
+#include "vm/disks/disks.h"
 
 struct change {
 	struct job *job;
@@ -27,7 +28,11 @@ static enum exit_code check_disks(struct disks *d, const struct def_vm *before,
 				  const struct def_vm *after)
 {
 	const struct job *job = &d->job;
+	struct vt_fail fail = {};
 	struct vt_walk walk = disks_walk(d, after);
+	if (vm_disks_check_apart(before, walk.where, NULL) == 0 &&
+	    vm_disks_check_apart(after, walk.where, &fail) < 0)
+		return job_fail(job, "it could not start then: %s", fail.text);
 	for (const struct vt_layer *l; (l = vt_layers_next(&walk));) {
 		if (has_layer(d, before, l->name))
 			continue;
@@ -39,9 +44,14 @@ static enum exit_code check_disks(struct disks *d, const struct def_vm *before,
 		if (l->error != 0)
 			return job_fail(job, "disk %s: %s: %s. `vmtwin add-disk` makes a new one",
 					l->target, l->name, strerror(l->error));
+		if (!vt_layer_is_top(l) && disks_is_set_aside(d, l->path))
+			return job_fail(job,
+					"disk %s needs %s, which is set aside; first move that "
+					"into %s on %s",
+					l->target, l->name, job->conf.directory, job->self);
 		if (l->disk->lasting && l->place == VT_LOCAL)
 			return job_fail(job,
-					"disk %s would not be mirrored; first move %s into %s on "
+					"disk %s would not be mirrored; first copy %s into %s on "
 					"%s",
 					l->target, l->name, job->conf.directory, job->self);
 	}

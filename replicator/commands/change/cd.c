@@ -13,6 +13,7 @@
 #include "vm/disks/media.h"
 #include "vm/disks/restoring.h"
 #include "vm/files/file.h"
+#include "vm/files/snapshot_names.h"
 #include "vm/unit/dirs.h"
 
 #define UNFINISHED VM_UNUSED_DIR "/unfinished-cd" /* the next copy writes over it */
@@ -62,6 +63,8 @@ static enum exit_code bring(struct disks *d, const struct fetch *file, char path
 	const struct vt_layer image = locate(d, file->path);
 	const char *directory = job->conf.directory;
 	const char *unfinished = VT_WORD("%s/" UNFINISHED, directory);
+	if (disks_is_set_aside(d, image.path) && !disks_uses(d, image.path))
+		return disks_take_back(d, image.path, VM_MEDIA_DIR "/", path);
 	g_strlcpy(path, image.path, VT_PATH_MAX);
 	if (stays_in_place(&image))
 		return EX_DONE;
@@ -123,13 +126,30 @@ static void report(const struct disks *d, const char *path)
 		job_print(job, "its CD drive has %s", path);
 }
 
+static bool is_in_snapshot(const struct disks *d, const char *path)
+{
+	const char *directory = d->job.conf.directory;
+	VT_DIR_EACH (entry, directory) {
+		g_autofree char *xml = NULL;
+		if (snapshot_is_folder(entry.name))
+			g_file_get_contents(VT_WORD("%s/%s/" SNAPSHOT_DEFINITION, directory,
+						    entry.name),
+					    &xml, NULL, NULL);
+		DEF_AUTO struct def_vm def = def_read(xml);
+		for (const struct def_disk *disk = def.disks; disk; disk = disk->next)
+			if (strcmp(disk->image.file, path) == 0)
+				return true;
+	}
+	return false;
+}
+
 /* The original may have been deleted since, so a copy is not. */
 static void set_copies_aside(struct disks *d)
 {
 	const char *folder = VT_WORD("%s/" VM_MEDIA_DIR, d->job.conf.directory);
 	VT_DIR_EACH (entry, folder) {
 		const char *path = VT_WORD("%s/%s", folder, entry.name);
-		if (!disks_uses(d, path))
+		if (!disks_uses(d, path) && !is_in_snapshot(d, path))
 			disks_set_aside(d, path);
 	}
 	rmdir(folder);

@@ -5,9 +5,11 @@
  */
 #include <errno.h>
 
+#include "base/text/xml.h"
 #include "commands/change/carry.h"
 #include "commands/run/definition.h"
 #include "vm/disks/disks.h"
+#include "vm/disks/media.h"
 
 #define VIRT_XML "/usr/bin/virt-xml"
 #define SHORTEST_OPTION 5 /* "--sta": argparse accepts each unique beginning */
@@ -82,13 +84,37 @@ static enum exit_code check_identity(const struct edit *e, const struct def_vm *
 	return EX_DONE;
 }
 
-static enum exit_code show(struct edit *e, const char *before)
+/* libvirt's own text has a line for each element, and no password. */
+static enum exit_code show(struct edit *e)
 {
+	g_autofree char *before = virDomainGetXMLDesc(e->d.dom, VIR_DOMAIN_XML_INACTIVE);
+	if (!before)
+		return disks_fail(&e->d, "describe the VM");
 	g_autofree char *difference = run_virt_xml(e, before, "--print-diff");
 	if (!difference)
 		return EX_FAILED;
 	vt_replace_control_chars(difference);
 	printf("%snothing was changed (--dry-run)\n", difference);
+	return EX_DONE;
+}
+
+/* That is how a removed disk returns. */
+static enum exit_code take_images_back(struct disks *d, const struct def_vm *def)
+{
+	char path[VT_PATH_MAX];
+	struct vt_disks where = disks_walk(d, def).where;
+	for (const struct def_disk *disk = def->disks; disk; disk = disk->next) {
+		if (!disk->image.file[0])
+			continue;
+		const struct vt_layer image = vt_layers_locate(where, disk->image.file);
+		if (!disks_is_set_aside(d, image.path) || disks_uses(d, image.path))
+			continue;
+		if (disks_take_back(d, image.path, disk->drive ? VM_MEDIA_DIR "/" : "", path) !=
+		    EX_DONE)
+			return EX_FAILED;
+		vt_xml_set(vt_xml_child(disk->image.node, "source"), "file", path);
+		d->job.changed = true;
+	}
 	return EX_DONE;
 }
 
@@ -106,8 +132,11 @@ static enum exit_code edit(struct disks *d)
 	if (check_identity(e, &def) != EX_DONE || carry_check(d, before, xml) != EX_DONE)
 		return EX_FAILED;
 	if (job->dry_run)
-		return show(e, before);
-	if (disks_define_as(d, xml) != EX_DONE || definition_save(d) != EX_DONE)
+		return show(e);
+	if (take_images_back(d, &def) != EX_DONE)
+		return EX_FAILED;
+	g_autofree char *final = vm_disks_format_xml(def.doc);
+	if (disks_define_as(d, final) != EX_DONE || definition_save(d) != EX_DONE)
 		return EX_FAILED;
 	g_autofree char *after = vm_disks_format_xml(d->defined.doc);
 	if (strcmp(before, after) == 0)

@@ -143,6 +143,25 @@ enum exit_code disks_set_aside(const struct disks *d, const char *path)
 	return EX_DONE;
 }
 
+bool disks_is_set_aside(const struct disks *d, const char *path)
+{
+	return vt_path_inside(path, VT_WORD("%s/" VM_UNUSED_DIR, d->job.conf.directory));
+}
+
+enum exit_code disks_take_back(const struct disks *d, const char *kept, const char *folder,
+			       char path[VT_PATH_MAX])
+{
+	if (disks_new_path(d, VT_WORD("%s%s", folder, vm_file_name(kept)), path) != EX_DONE)
+		return EX_FAILED;
+	int rc = dir_make(VT_WORD("%s/%s", d->job.conf.directory, folder), 0755);
+	if (rc == 0)
+		rc = dir_move(kept, path, false);
+	if (rc < 0)
+		return job_fail(&d->job, "cannot take %s back: %s", kept, strerror(-rc));
+	job_print(&d->job, "%s is taken back as %s", kept, path);
+	return EX_DONE;
+}
+
 static enum exit_code open_domain(struct disks *d)
 {
 	struct vt_fail fail = {};

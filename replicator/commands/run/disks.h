@@ -26,7 +26,7 @@ struct disks {
 	/* If the VM is off, `live` is not valid; nor are the others before definition_open(). */
 	virDomainPtr dom;
 	struct def_vm live, defined; /* as they were last read */
-	int tending; /* the lock of vm/running/tending.h, if this is above 0 */
+	int tending;		     /* the lock of vm/running/tending.h, if this is above 0 */
 };
 
 /* Runs the whole job, of which d->change has the steps. Returns the exit code. */
@@ -51,6 +51,14 @@ enum exit_code disks_define_as(struct disks *d, const char *xml);
 bool disks_uses(const struct disks *d, const char *path);
 /* Moves a file of the unit to the leftovers, and says so. Returns an exit code. */
 enum exit_code disks_set_aside(const struct disks *d, const char *path);
+/* Returns true if the file is among the unit's leftovers, which a restore does not bring back. */
+bool disks_is_set_aside(const struct disks *d, const char *path);
+/*
+ * Moves such a file to `folder`, which is "" or a folder of the unit with a slash, and stores its
+ * new path. Returns an exit code.
+ */
+enum exit_code disks_take_back(const struct disks *d, const char *kept, const char *folder,
+			       char path[VT_PATH_MAX]);
 /* Prints the error that def has no disk d->argument. Returns EX_FAILED. */
 enum exit_code disks_refuse_unknown(const struct disks *d, const struct def_vm *def);
 /* Prints the error "libvirt does not DOING", with libvirt's last error. Returns EX_FAILED. */

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "vm/disks/disks.h"
 
+#include <errno.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -148,6 +149,24 @@ char *vm_disks_format_device(xmlNode *device)
 	char *text = g_strdup((const char *)xmlBufferContent(buffer));
 	xmlBufferFree(buffer);
 	return text;
+}
+
+int vm_disks_check_apart(const struct def_vm *def, struct vt_disks where, struct vt_fail *fail)
+{
+	g_autoptr(GHashTable) writers =
+	    g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
+	struct vt_walk walk = vt_layers_of(def, where);
+	for (const struct vt_layer *l; (l = vt_layers_next(&walk));)
+		if (vt_layer_is_top(l) && l->disk->lasting && l->place == VT_IN_UNIT)
+			g_hash_table_insert(writers, g_strdup(l->path), (void *)l->disk);
+	walk = vt_layers_of(def, where);
+	for (const struct vt_layer *l; (l = vt_layers_next(&walk));) {
+		const struct def_disk *writer = g_hash_table_lookup(writers, l->path);
+		if (writer && writer != l->disk && !l->copy)
+			return vt_fail(fail, -EBUSY, "disk %s writes to %s, which %s has too",
+				       writer->target, l->path, l->target);
+	}
+	return 0;
 }
 
 bool vm_disks_same_images(const char *xml, const char *other_xml)

@@ -5,6 +5,7 @@
 
 #include <glib.h>
 
+#include "base/log.h"
 #include "vm/disks/layers.h"
 
 /* Makes a <disk> use this image file, and drops its recorded backing and data files. */
@@ -33,6 +34,11 @@ char *vm_disks_format_xml(xmlDoc *doc);
 /* Does the same for one element, such as a <disk>. The caller frees the text with g_free(). */
 char *vm_disks_format_device(xmlNode *device);
 
+/*
+ * QEMU locks an image that it writes to. Returns 0, or -EBUSY with the reason in fail if another
+ * disk of def has that image in any layer, so that the VM cannot start.
+ */
+int vm_disks_check_apart(const struct def_vm *def, struct vt_disks where, struct vt_fail *fail);
 /* Returns true if the disks of both texts have the same top images. It reads no file. */
 bool vm_disks_same_images(const char *xml, const char *other_xml);
 /*

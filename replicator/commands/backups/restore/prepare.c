@@ -356,6 +356,17 @@ static int check_place(const struct preparing *p, const struct vt_layer *l)
 	return 0;
 }
 
+static const char *why_missing(const struct preparing *p, const struct vm_missing_file *file)
+{
+	const char *unused = VT_WORD("%s/" VM_UNUSED_DIR, p->files->directory);
+	if (file->place != VT_IN_UNIT)
+		return "is neither in the backup nor on this host";
+	if (!p->files->new_vm && vt_path_inside(file->name, unused))
+		return "is among the unit's leftovers, so only a restore with --as NAME brings it "
+		       "back";
+	return "the backup lacks";
+}
+
 /*
  * S14: no VM is replaced by one that lacks a disk. A new VM is still worth having without a disk
  * that holds none of its data, and any VM is without a file that is not a disk.
@@ -375,9 +386,7 @@ static int check_files(struct preparing *p)
 		 vm_find_missing_files(&def, walk.where, &p->records->inventory->states);
 	     l; l = l->next) {
 		const char *text =
-		    VT_WORD("%s needs %s, which %s", l->of, l->name,
-			    l->place == VT_IN_UNIT ? "the backup lacks"
-						   : "is neither in the backup nor on this host");
+		    VT_WORD("%s needs %s, which %s", l->of, l->name, why_missing(p, l));
 		if (l->disk && (l->disk->lasting || !p->files->new_vm))
 			return vt_fail(p->fail, -l->error, "%s", text);
 		note(text);

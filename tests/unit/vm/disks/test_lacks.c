@@ -2,7 +2,10 @@
 /* S14. The files are in @/point. The unit's own directory has "gone", which must not count. */
 #include "tests/unit/scratch.h"
 
+#include <errno.h>
+
 #include "base/text/shell.h"
+#include "vm/disks/disks.h"
 #include "vm/disks/lacks.h"
 
 #define DISK(kind, source, more)                                                  \
@@ -69,12 +72,35 @@ static void other_files(void **)
 	      "the VM: @/unit/tpm/tpm2/tpm2-00.permall;");
 }
 
+static int check_apart(const char *first, const char *second, const char *more)
+{
+	const struct vt_disks where = {.directory = VT_WORD("%s/unit", top),
+				       .at = VT_WORD("%s/point", top)};
+	const char *disk = "<disk><driver type='qcow2'/><source file='@/unit/";
+	DEF_AUTO struct def_vm def = def_read(
+	    expand(VT_WORD("<domain><devices>%s%s'/><target dev='vda'/>%s</disk>%s%s'/><target "
+			   "dev='vdb'/>%s</disk></devices></domain>",
+			   disk, first, more, disk, second, more)));
+	return vm_disks_check_apart(&def, where, NULL);
+}
+
+static void a_written_image_is_in_one_disk_only(void **)
+{
+	assert_int_equal(check_apart("whole", "top", ""), 0);
+	assert_int_equal(check_apart("whole", "whole", ""), -EBUSY);
+	assert_int_equal(check_apart("top", "middle", ""), -EBUSY);
+	assert_int_equal(check_apart("middle", "top", ""), -EBUSY);
+	assert_int_equal(check_apart("whole", "whole", "<readonly/>"), 0);
+	assert_int_equal(check_apart("whole", "whole", "<shareable/>"), 0);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 	    cmocka_unit_test(each_layer_counts),
 	    cmocka_unit_test(the_vm_starts_without_some),
 	    cmocka_unit_test(other_files),
+	    cmocka_unit_test(a_written_image_is_in_one_disk_only),
 	};
 	return cmocka_run_group_tests(tests, make, scratch_remove);
 }
