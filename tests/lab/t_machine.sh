@@ -66,8 +66,8 @@ check "it is refused as a disk" is_refused 'would not be mirrored; first copy' e
 check "... and as a CD" is_refused 'vmtwin set vm1 cd=/srv/outside.raw' edit vm1 -- --edit target=hda --disk /srv/outside.raw
 check "an image that it has is refused" is_refused 'could not start then' edit vm1 -- --add-device --disk "$vm_dir/vm1.qcow2"
 need "virsh accepts it" virsh_on "$host" attach-disk vm1 "$vm_dir/vm1.qcow2" vdz --subdriver qcow2 --config
-check "... but status does not" wait_for 60 says 1 'which vda has too.*--remove-device --disk target=DISK' typed status
-check "its advice works" eval 'typed edit vm1 -- --remove-device --disk target=vdz && becomes_green'
+check "... but status does not" wait_for 60 says 1 'disks vda and vdz both have' typed status
+check "edit takes it out again" eval 'typed edit vm1 -- --remove-device --disk target=vdz && becomes_green'
 check "another name is refused" is_refused 'vmtwin rename vm1 web' edit vm1 -- --edit --metadata name=web
 check "virt-xml's refusal is shown" is_refused 'virt-xml: .*nonsense' edit vm1 -- --edit --memory nonsense=1
 check "a CD that is not there is refused" is_refused '/root/none.iso cannot be read' set vm1 cd=/root/none.iso

@@ -227,23 +227,17 @@ static void check_vdisk(const struct host_audit *j, const struct vt_unitconf *u,
 			       d->target, u->domain, d->cache);
 }
 
-/* QEMU locks an image for writing. A trial start does not notice, because it only reads. */
+/* A trial start does not notice this, because it only reads. */
 static void check_doubled(const struct host_audit *j, const struct vt_unitconf *u,
-			  const struct host_domain *domain, const struct host_vdisk *d)
+			  const struct host_domain *domain)
 {
-	for (const struct host_vdisk *other = domain->disk; other < d; other++) {
-		bool locks = (d->lasting && !d->shareable) || (other->lasting && !other->shareable);
-		if (!locks || !d->source[0] || strcmp(other->source, d->source) != 0)
-			continue;
-		const char *why =
-		    VT_WORD("disks %s and %s are both %.300s; remove one of them (`%s`)",
-			    other->target, d->target, d->source,
-			    VT_SHELL("virsh", "edit", vt_domain(domain->uuid, u->domain)));
-		host_report_unready(j, VT_READY_NO, VT_READY_DATA, "",
-				    "domain %s can't start again: %s", u->domain, why);
-		host_record_start_obstacle(j, "", why);
+	if (!domain->doubled.code)
 		return;
-	}
+	const char *why = VT_WORD("%.400s; remove one of them (`%s`)", domain->doubled.text,
+				  VT_SHELL("virsh", "edit", vt_domain(domain->uuid, u->domain)));
+	host_report_unready(j, VT_READY_NO, VT_READY_DATA, "", "domain %s can't start again: %s",
+			    u->domain, why);
+	host_record_start_obstacle(j, "", why);
 }
 
 /* Returns a disk that the VM might not get back after a restart, or NULL. */
@@ -348,10 +342,10 @@ void host_check_vdisks(const struct host_audit *j, unsigned number, const struct
 	const struct config_unit *drbd = u->drbd ? host_model_unit(j->f, number) : NULL;
 	if (drbd)
 		check_drbd_vdisks(j, drbd, d);
-	for (unsigned i = 0; !u->drbd && i < d->disks; i++) {
+	for (unsigned i = 0; !u->drbd && i < d->disks; i++)
 		check_vdisk(j, u, d, &d->disk[i]);
-		check_doubled(j, u, d, &d->disk[i]);
-	}
+	if (!u->drbd)
+		check_doubled(j, u, d);
 	check_live_cache(j, u, d);
 	if (d->more_disks)
 		host_report_unready(j, VT_READY_DOUBT, VT_READY_HOST, "",

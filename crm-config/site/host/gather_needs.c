@@ -17,6 +17,7 @@
 #include "base/os/dir.h"
 #include "base/os/space.h"
 #include "base/os/read_file.h"
+#include "vm/disks/disks.h"
 #include "vm/disks/lacks.h"
 #include "vm/disks/volume.h"
 #include "crm-config/site/host/parts.h"
@@ -304,7 +305,6 @@ static void take_top(struct places *p, const struct vt_layer *l)
 		v->file = l->path[0] && strncmp(l->path, "/dev/", 5) != 0;
 	/* Other VMs may share a file on this host's disk, but the other host does not. */
 	v->lasting = l->disk->lasting || (v->writable && v->file && !l->disk->transient);
-	v->shareable = l->disk->shareable;
 	v->in_use = p->live;
 	v->place = l->place;
 	v->here = is_here(p, l);
@@ -332,6 +332,10 @@ void host_inspect_disks(const struct vt_unitconf *u, void *libvirt, const struct
 	struct places p = {.d = d, .live = live};
 	p.walk = vt_disks_with_volumes(libvirt, "", "");
 	find_places(u, &p);
+	if (!live) {
+		d->doubled = (struct vt_fail){};
+		vm_disks_check_apart(def, p.walk, &d->doubled);
+	}
 	struct vt_walk walk = vt_layers_of(def, p.walk);
 	for (const struct vt_layer *l; (l = vt_layers_next(&walk));) {
 		note_hanging(&p, l);

@@ -9,7 +9,6 @@
 #include "base/text/shell.h"
 #include "base/text/xml.h"
 #include "crm-config/site/host/parts.h"
-#include "vm/disks/disks.h"
 #include "vm/disks/hardware.h"
 #include "vm/disks/lacks.h"
 #include "vm/disks/volume.h"
@@ -87,18 +86,6 @@ static void find_refusal(const struct vt_unitconf *u, const struct records *r, c
 			   "%s; to choose, run `vmtwin force-start %s`", unclear, u->name);
 }
 
-static void find_image_used_twice(const struct vt_unitconf *u, const struct records *r,
-				  const char *xml, struct host_domain *d)
-{
-	struct vt_fail why = {};
-	DEF_AUTO struct def_vm def = def_read(xml);
-	if (vm_disks_check_apart(&def, r->where, &why) < 0)
-		vt_message(d->refused, sizeof d->refused,
-			   "%s; take one of them out by `vmtwin edit %s -- --remove-device --disk "
-			   "target=DISK`",
-			   why.text, u->name);
-}
-
 /* Returns true while an agent gives libvirt the definition for a start or a live move. */
 static bool is_coming(const struct vt_unitconf *u)
 {
@@ -126,8 +113,6 @@ static char *next_definition(const struct vt_unitconf *u, struct records *r, con
 	}
 	char *xml =
 	    records_choose(r, truth, live ? RECORDS_RESTART_AHEAD : RECORDS_TAKEOVER_AHEAD, &why);
-	if (xml)
-		find_image_used_twice(u, r, xml, d);
 	find_refusal(u, r, why.text, d);
 	if (xml)
 		return xml;

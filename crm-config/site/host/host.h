@@ -156,7 +156,7 @@ struct host_vdisk {
 	char source[VT_PATH_MAX];			  /* the file, device or volume; "": none */
 	char format[HOST_TYPE_MAX];		    /* the driver's type; "": the default, raw */
 	char bus[HOST_TYPE_MAX], io[HOST_TYPE_MAX]; /* "sata", "native"; "": the default */
-	bool file, writable, shareable;
+	bool file, writable;
 	bool lasting;		    /* as in struct def_disk, or a shareable file */
 	bool untuned, has_iothread; /* as in vm/definition/tuning.h */
 	bool in_use;		    /* the VM runs here, with this source */
@@ -223,7 +223,9 @@ struct host_domain {
 	char abandoned[VT_PATH_MAX]; /* snapshot_abandoned_overlay(); "": there is none */
 
 	struct vm_only_copy only_copy;
-	char refused[500]; /* why a start would fail, by the records; "": it would not */
+	struct vt_fail doubled; /* vm_disks_check_apart() of its definition */
+	char
+	    refused[500]; /* why the agent would refuse a start, by the records; "": it would not */
 	/* The first file that it needs, and the first medium, on a share that does not answer. */
 	struct host_hanging {
 		char path[VT_PATH_MAX]; /* "": there is none */

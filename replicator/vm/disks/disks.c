@@ -157,14 +157,15 @@ int vm_disks_check_apart(const struct def_vm *def, struct vt_disks where, struct
 	    g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
 	struct vt_walk walk = vt_layers_of(def, where);
 	for (const struct vt_layer *l; (l = vt_layers_next(&walk));)
-		if (vt_layer_is_top(l) && l->disk->lasting && l->place == VT_IN_UNIT)
+		if (vt_layer_is_top(l) && l->disk->lasting && l->path[0])
 			g_hash_table_insert(writers, g_strdup(l->path), (void *)l->disk);
 	walk = vt_layers_of(def, where);
 	for (const struct vt_layer *l; (l = vt_layers_next(&walk));) {
 		const struct def_disk *writer = g_hash_table_lookup(writers, l->path);
 		if (writer && writer != l->disk && !l->copy)
-			return vt_fail(fail, -EBUSY, "disk %s writes to %s, which %s has too",
-				       writer->target, l->path, l->target);
+			return vt_fail(fail, -EBUSY,
+				       "disks %s and %s both have %s, and %s writes to it",
+				       l->target, writer->target, l->path, writer->target);
 	}
 	return 0;
 }

@@ -129,8 +129,10 @@ static void disks_are_matched_by_their_images(void **)
 	define(CACHED("hda", "@/vm1/a", "none", ""), DISK("@/vm1/a", ""));
 	expect_ready();
 	define(CACHED("hda", "@/vm1/a", "none", "") DISK("@/vm1/a", ""), NULL);
-	expect(VT_READY_NO, VT_READY_DATA, "disks hda and vda are both @/vm1/a", "");
+	expect(VT_READY_NO, VT_READY_DATA, "disks hda and vda both have @/vm1/a", "");
 	assert_int_equal(start.state, VT_READY_NO);
+	define(CACHED("hda", "@/out", "none", "") DISK("@/vm1/on-out", ""), NULL);
+	assert_non_null(strstr(d->doubled.text, "and hda writes to it"));
 }
 
 static void the_cache_of_the_running_vm_counts(void **)
