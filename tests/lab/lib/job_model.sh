@@ -256,8 +256,8 @@ has_lasting_advice() {
 settle() {
 	local advised host command
 	wait_for 240 both_are_back >/dev/null && wait_for 300 no_job_runs || tell_state || return
-	wait_for 120 finishes_renaming || finishes_renaming || return
 	for _ in 1 2 3 4 5 6; do
+		wait_for 120 finishes_renaming || finishes_renaming || return # status may show it only in a later round
 		if ! has_unit vm1; then
 			vm_host >/dev/null 2>&1 || runs_as_ordinary_vm || return
 			typed "$(vm_host)" protect vm1 || { keeps_original && typed "$(vm_host)" protect vm1; } || return
