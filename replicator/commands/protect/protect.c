@@ -36,12 +36,12 @@
 #define WORDS_MAX 20
 
 /* Appends the options whose values are not NULL, and then the VM's name, to a command. */
-static void add_words(const struct protect *p, const char *words[WORDS_MAX], const char *option,
-		      const char *value)
+static void add_words(const struct protect *p, const char *words[WORDS_MAX], const char *port,
+		      const char *option, const char *value)
 {
 	const char *const more[][2] = {{"--unit", p->unit},
 				       {"--directory", p->directory},
-				       {"--port", p->port},
+				       {"--port", port},
 				       {option, value}};
 	while (*words)
 		words++;
@@ -65,12 +65,16 @@ static void if_interrupted(const struct protect *p, const char *state)
 	job_set_interrupt_message(text);
 }
 
-/* Runs `vmtwin adopt` in its own process, so that a copy of hours outlives the terminal. */
+/*
+ * Runs `vmtwin adopt` in its own process, so that a copy of hours outlives the terminal. It gets
+ * the planned port, because a lower one may have become free since the other host got that.
+ */
 static enum exit_code adopt(struct protect *p, bool ahead)
 {
 	const char *argv[WORDS_MAX] = {VMTWIN,	    "adopt",	    "--host",
 				       p->job.self, "--copy-bases", ahead ? "--ahead" : NULL};
-	add_words(p, argv, "--hosts", p->hosts);
+	const char *planned = VT_WORD("%u", p->outline.conf.port);
+	add_words(p, argv, protect_is_unit(p->unit) ? p->port : planned, "--hosts", p->hosts);
 	return job_run(&p->job, ADOPT_MS, argv);
 }
 
@@ -78,7 +82,7 @@ static enum exit_code adopt(struct protect *p, bool ahead)
 static enum exit_code relay(struct protect *p, const char *host)
 {
 	const char *words[WORDS_MAX] = {"protect", p->dry_run ? "--dry-run" : NULL};
-	add_words(p, words, "--to", p->job.self);
+	add_words(p, words, p->port, "--to", p->job.self);
 	gate_step_back(&p->job);
 	job_print(&p->job, "is not on %s; asking %s", p->job.self, host);
 	return job_relay_job(&p->job, host, words);
@@ -459,7 +463,7 @@ static void name_job(struct protect *p)
 	if (strcmp(p->unit, p->job.subject) == 0 && !p->directory && !p->port)
 		*next = p->unit;
 	else
-		add_words(p, words, NULL, NULL);
+		add_words(p, words, p->port, NULL, NULL);
 	job_record_set_words(&p->job.record, words);
 	p->job.unit = p->unit;
 }

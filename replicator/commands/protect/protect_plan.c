@@ -24,11 +24,26 @@ struct adopt_options protect_adopt_options(const struct protect *p)
 	return options;
 }
 
+/* Returns the port of the unit that an interrupted run has left on the other host, or 0. */
+static unsigned port_of_peer(struct protect *p)
+{
+	struct vt_unitconf conf;
+	char *file = p->job.output;
+	if (errand_ask_into(ERRAND(p->peer, "file", p->unit), file, JOB_OUTPUT_MAX) != 0 ||
+	    vt_unitconf_parse(&conf, p->unit, file, p->peer, &(struct vt_fail){}) < 0)
+		return 0;
+	return conf.port;
+}
+
 static enum exit_code plan_adoption(struct protect *p, const struct draft *draft)
 {
 	char path[sizeof draft->dir + 16];
 	struct vt_fail fail = {.text = "adopt has saved no plan"};
 	struct adopt_options options = protect_adopt_options(p);
+	unsigned port = port_of_peer(p);
+	const char *port_text = VT_WORD("%u", port);
+	if (port && !options.port)
+		options.port = port_text;
 	options.plan_into = draft->dir;
 	options.outline = &p->outline;
 	options.copy_bases = true;
