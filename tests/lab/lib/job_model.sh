@@ -87,7 +87,7 @@ keeps_snapshots() { # COUNT, at most
 gets_disk_in() { # DIRECTORY
 	local file=$1/outside-$writes.raw host
 	host=$(vm_host)
-	outside=$(comm -23 <(printf 'vd%s\n' {a..z}) <(virsh_on "$host" domblklist vm1 | awk '{ print $1 }' | sort) | head -n 1)
+	outside=$(comm -23 <(printf 'vd%s\n' {a..z}) <(virsh_on "$host" 'domblklist vm1; domblklist vm1 --inactive' | awk '{ print $1 }' | sort) | head -n 1)
 	on "$host" truncate -s 8M "$file" && on "$host" sync -f "$file" && virsh_on "$host" attach-disk vm1 "$file" "$outside" --config
 }
 # protect copies a disk while the VM runs only if that is on another mount.
