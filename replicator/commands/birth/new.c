@@ -147,6 +147,16 @@ static bool is_elsewhere(const struct birth *b, const struct job_record *record)
 	return strcmp(record->job.host, b->job->self) != 0;
 }
 
+/* A job records itself on the other host first, so only that one may know the options. */
+static bool finds_options(struct birth *b)
+{
+	struct job_record peers;
+	if (!b->earlier.passed[0] && job_ask_peer(b->job, "record", b->name) &&
+	    job_record_decode(&peers, b->job->output) && means(b, &peers))
+		b->earlier = peers;
+	return b->earlier.passed[0];
+}
+
 static enum exit_code choose(struct birth *b)
 {
 	const struct new_vm *n = b->ctx;
@@ -154,7 +164,7 @@ static enum exit_code choose(struct birth *b)
 	if (n->options[0]) {
 		if (record_options(b) != EX_DONE)
 			return EX_FAILED;
-	} else if (!b->earlier.passed[0]) {
+	} else if (!finds_options(b)) {
 		return vt_error(EX_BAD_USAGE, "give virt-install's options after two dashes; see "
 					      "`vmtwin new --help`");
 	} else if (is_elsewhere(b, &b->earlier)) {
