@@ -32,6 +32,11 @@ check "a disk that is smaller" refuses 1 "at least size=2" new_vm host1 bad -- "
 check "a dry run" refuses 0 "go into $images/bad" new_vm host1 bad --dry-run -- "${small[@]}" --pxe --disk size=1
 check "a name that is taken" says 1 "exists already" new_vm host1 vm1 -- "${small[@]}" --pxe --disk size=1
 
+interrupt_job host1 'errand keep-record' kill new told --stay-off -- "${small[@]}" --osinfo generic --virt-type qemu --pxe --disk size=1
+need "told: the job is killed when only the other host has its record" eval 'is_unrecorded_on host1 && wait_for 30 on host2 test -e /var/lib/vmtwin/jobs/told.json'
+check "told: the command without options finishes it" job host2 new told --stay-off
+need "told: it makes way" job host1 delete told --yes
+
 need "from a CD" new_vm host1 cd -- "${small[@]}" --cdrom /srv/in/install.iso --disk /srv/in/cloud.qcow2 --disk "$images/empty.qcow2,size=200" \
 	--check disk_size=off --metadata description=password-in-an-option
 check "cd: the installer runs" wait_for 60 has_said cd I 1
