@@ -567,7 +567,7 @@ bench-snapshot: lab-tree guest $(BUILD)/tests/slow-link
 	@VT_BUILD=$(abspath $(BUILD)) tests/lab/run --soak --token 3000 snapshot_cost
 bench-life: lab-tree guest $(BUILD)/tests/slow-link
 	@packaging/deps bench
-	@VT_BUILD=$(abspath $(BUILD)) VMTWIN_LAB_DISK=$${VMTWIN_LAB_DISK:-40G} tests/lab/run --soak --token 3000 life_cost
+	@VT_BUILD=$(abspath $(BUILD)) VMTWIN_LAB_DISK=$${VMTWIN_LAB_DISK:-40G} tests/lab/run --soak --guest sector --token 3000 life_cost
 bench-backup: lab-tree guest
 	@packaging/deps bench
 	@VT_BUILD=$(abspath $(BUILD)) VMTWIN_LAB_DISK=$${VMTWIN_LAB_DISK:-20G} VT_GUEST_WORDS='vmtwin.rate=5 vmtwin.ring_mib=4' \

@@ -26,7 +26,7 @@ static void apply(const char *changes)
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
-	g_autofree char *text = text_of(data, size);
+	char *text = text_of(data, size);
 	g_autoptr(GPtrArray) made = g_ptr_array_new_with_free_func(g_free);
 	g_autofree char *changes = first_boot_changes(text, final, "/scratch", made);
 	apply(text);
@@ -34,5 +34,6 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 		apply(changes);
 	for (unsigned i = 0; i < made->len; i++)
 		require(!strchr(made->pdata[i], '/'));
+	free(text);
 	return 0;
 }

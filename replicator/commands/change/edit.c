@@ -5,7 +5,6 @@
  */
 #include <errno.h>
 
-#include "base/text/xml.h"
 #include "commands/change/carry.h"
 #include "commands/run/definition.h"
 #include "vm/disks/disks.h"
@@ -112,7 +111,7 @@ static enum exit_code take_images_back(struct disks *d, const struct def_vm *def
 		if (disks_take_back(d, image.path, disk->drive ? VM_MEDIA_DIR "/" : "", path) !=
 		    EX_DONE)
 			return EX_FAILED;
-		vt_xml_set(vt_xml_child(disk->image.node, "source"), "file", path);
+		vm_disks_move_image(disk->image.node, path);
 		d->job.changed = true;
 	}
 	return EX_DONE;

@@ -37,6 +37,11 @@ void vm_disks_set_image(xmlNode *disk, const char *image, const char *format)
 	vt_xml_drop(vt_xml_child(disk, "backingStore"));
 }
 
+void vm_disks_move_image(xmlNode *disk, const char *path)
+{
+	vt_xml_set(vt_xml_child(disk, "source"), "file", path);
+}
+
 xmlNode *vm_disks_set_base(xmlNode *disk, const char *image, const char *format)
 {
 	vt_xml_drop(vt_xml_child(disk, "backingStore"));

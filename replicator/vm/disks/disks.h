@@ -10,6 +10,8 @@
 
 /* Makes a <disk> use this image file, and drops its recorded backing and data files. */
 void vm_disks_set_image(xmlNode *disk, const char *image, const char *format);
+/* Gives a <disk> the new path of its file, and keeps all else that its source says. */
+void vm_disks_move_image(xmlNode *disk, const char *path);
 /* Makes a <disk> or <backingStore> name the image that it is based on. Returns that element. */
 xmlNode *vm_disks_set_base(xmlNode *disk, const char *image, const char *format);
 /* Takes a <backingStore> out of its chain. The layers below it stay. */
