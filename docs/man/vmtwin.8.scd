@@ -242,7 +242,7 @@ revert or restore that has begun to replace files.
 	*cd*=[_FILE_]
 		Puts the image into the first CD drive, or empties that. A VM without a drive gets one at its next start. _FILE_ is looked for on
 		this host, and then on the other one. Unless it is in the unit or on a network share, it is copied to *vmtwin-cd* in the unit's directory. A copy that is no
-		longer in a drive is set aside; see *leftovers*.
+		longer in a drive is set aside, unless a snapshot has it; see *leftovers*.
 
 *edit* _UNIT_ -- _OPTION_...
 	Changes the definition with the options of *virt-xml*(1), whether the VM runs or is off. A running guest gets the change at its next
