@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "crm-config/site/change/remove.h"
 
+#include <poll.h>
 #include <stdlib.h>
 
+#include "base/os/clock.h"
 #include "crm-config/site/change/live.h"
 #include "crm-config/plan/cib/build.h"
 #include "crm-config/plan/cib/merge.h"
@@ -12,6 +14,8 @@
 #include "cluster/pacemaker/forecast.h"
 
 #define STOP_LIMIT_S 600 /* a guest may take its time */
+#define QUICK_MS 2000
+#define QUICK_POLL_MS 150
 
 struct removal {
 	struct config_remove *job;
@@ -45,9 +49,30 @@ static int refresh_state(struct removal *r, struct vt_fail *fail)
 	return r->crm ? 0 : -EIO;
 }
 
+static bool has_nothing_to_do(void)
+{
+	struct vt_fail ignored = {};
+	struct forecast *plan = NULL;
+	xmlDoc *cib = config_live_read(&ignored);
+	if (cib)
+		plan = forecast_of(cib, &ignored);
+	bool is_idle = plan && plan->actions == 0;
+	free(plan);
+	xmlFreeDoc(cib);
+	return is_idle;
+}
+
+/* Most stops end long before Pacemaker's own wait would look for the first time. */
 static int settle(struct removal *r, struct vt_fail *fail)
 {
-	pacemaker_wait_idle(STOP_LIMIT_S, NULL); /* it may be busy with something else */
+	bool is_idle = false;
+	for (uint64_t end_ns = vt_boottime_in_ms(QUICK_MS);
+	     !is_idle && vt_boottime_ns() < end_ns;) {
+		poll(NULL, 0, QUICK_POLL_MS);
+		is_idle = has_nothing_to_do();
+	}
+	if (!is_idle)
+		pacemaker_wait_idle(STOP_LIMIT_S, NULL); /* it may be busy with something else */
 	return refresh_state(r, fail);
 }
 
