@@ -79,6 +79,8 @@ need "another one, which goes to the host without its CD" eval 'new_vm host1 awa
 check "away: status shows that move as over" lacks 'under way|not finished' eval 'job host1 status away || true'
 check "away: its installer boots where the CD is" eval 'job host1 start away; wait_for 90 has_said away I 1 && domain_runs_on host1 away'
 check "away: status says how the other host gets the CD" wait_for 60 says 1 'vmtwin set away cd=/srv/in/install.iso' job host1 status away
+check "away: that works while the installer runs too" job host1 set away cd=/srv/in/install.iso
+check "away: ... and then both are green" eval 'on host2 pcs resource cleanup away && wait_for 60 is_green_unit away'
 need "away: it makes way" eval 'job host1 stop away --now && job host1 delete away --yes'
 need "host1 loses its power" lab power-cut "$lab_name" host1
 need "cloud: host2 has the unit" wait_for 200 says 0 . on host2 findmnt "$images/cloud"

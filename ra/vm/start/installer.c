@@ -54,8 +54,7 @@ enum ocf_code vm_installer_check(const struct vm *vm, virDomainPtr dom)
 		return OCF_SUCCESS;
 	const char *path = missing.medium[0].path;
 	return ocf_fail(OCF_ERR_GENERIC,
-			"its installer needs %s, which this host lacks; to give it to both hosts: "
-			"%s",
+			"its installer needs %s, which this host lacks; if the VM is off, run: %s",
 			path, VT_SHELL("vmtwin", "set", vm->unit, VT_WORD("cd=%s", path)));
 }
 

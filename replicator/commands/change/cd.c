@@ -26,6 +26,12 @@ static const struct def_disk *first_drive(const struct def_vm *def)
 	return disk;
 }
 
+static bool has_inserted(const struct def_vm *def, const char *path)
+{
+	const struct def_disk *drive = first_drive(def);
+	return drive && strcmp(drive->image.file, path) == 0;
+}
+
 static struct vt_layer locate(const struct disks *d, const char *file)
 {
 	return vt_layers_locate(disks_walk(d, &d->defined).where, file);
@@ -43,10 +49,11 @@ enum exit_code cd_check(struct disks *d, struct fetch *file)
 	if (!file->path[0])
 		return EX_DONE;
 	const struct vt_layer image = locate(d, file->path);
-	const struct def_disk *drive = first_drive(&d->defined);
 	if (image.error == ETIMEDOUT)
 		return job_fail(job, "%s is on a share that does not answer", file->path);
-	if (disks_uses(d, file->path) && !(drive && strcmp(drive->image.file, file->path) == 0))
+	bool is_inserted =
+	    has_inserted(&d->defined, file->path) || has_inserted(&d->live, file->path);
+	if (disks_uses(d, file->path) && !is_inserted)
 		return job_fail(job, "the VM uses %s already", file->path);
 	if (fetch_find(job, file) != EX_DONE)
 		return EX_FAILED;
