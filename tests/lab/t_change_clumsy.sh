@@ -38,6 +38,13 @@ use_engine borg
 need "a backup" typed backup vm1
 check "it can be restored" typed restore vm1 --yes
 
-need "host2 is in standby" typed standby host2
+new_vm host1 late -- --memory 32 --network none --pxe --disk size=1 >"$world/said" 2>&1 &
+making=$!
+need "a new VM's options are being tried" wait_for 60 on host1 pkill -STOP -x virt-install
+need "host2 goes into standby meanwhile" typed standby host2
+on host1 pkill -CONT -x virt-install
+wait "$making"
+check "the new VM is refused" grep -q 'host2 is in standby.*nothing was changed' "$world/said" || note "$(cat "$world/said")"
+check "... and leaves nothing" has_no_trace_of late
 check "a VM that is off is renamed" typed rename vm2 vm3
 check "a clone is refused at once" says 1 'host2 is in standby.*nothing was changed' job host1 clone vm1 vm4

@@ -67,12 +67,17 @@ static enum exit_code place_in(struct birth *b, const char *parent)
 	return EX_DONE;
 }
 
-static enum exit_code check_in_service(const struct job *job, const char *host)
+static enum exit_code check_in_service(const struct birth *b)
 {
-	const struct pacemaker_node *node = job_node(job, host);
-	if (node && node->standby)
-		return job_fail(job, "%s is in standby, and cannot mirror a new VM; first run `%s`",
-				host, VT_SHELL("vmtwin", "unstandby", host));
+	const struct job *job = b->job;
+	for (const char *const *host = ARGV(job->self, b->p->peer); *host; host++) {
+		const struct pacemaker_node *node = job_node(job, *host);
+		if (node && node->standby)
+			return job_fail(job,
+					"%s is in standby, and cannot mirror a new VM; first run "
+					"`%s`",
+					*host, VT_SHELL("vmtwin", "unstandby", *host));
+	}
 	return EX_DONE;
 }
 
@@ -82,8 +87,7 @@ static enum exit_code plan(struct birth *b)
 	struct job *job = b->job;
 	if (!protect_find_hosts(b->p))
 		return job_fail(job, "the other host is not known; run `vmtwin setup` first");
-	if (check_in_service(job, job->self) != EX_DONE ||
-	    check_in_service(job, b->p->peer) != EX_DONE)
+	if (check_in_service(b) != EX_DONE)
 		return EX_FAILED;
 	if (!b->after || vt_unitconf_load(&b->original, VT_UNIT_DIR, b->after, NULL) < 0)
 		b->original.name[0] = '\0';
@@ -304,6 +308,11 @@ static bool resumes(struct birth *b)
 static enum exit_code make(struct birth *b, bool is_resumed)
 {
 	struct job *job = b->job;
+	/* Until the gate was passed, nothing has kept a standby from beginning. */
+	if (!job_refresh(job))
+		return job_fail(job, "%s", job->no_crm.text);
+	if (check_in_service(b) != EX_DONE)
+		return EX_FAILED;
 	g_strlcpy(job->record.image, b->work, sizeof job->record.image);
 	if (is_resumed) {
 		job_print(job, "finishing its %s", vt_jobs[job->kind].noun);
