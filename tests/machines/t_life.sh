@@ -5,6 +5,8 @@
 # after each part.
 
 name=life
+# With two emulated processors and QEMU 10, the kernel's first one often keeps its timer's interrupt in service, and then takes no other.
+[ "$(cat "$guest/type")" = kvm ] || VT_GUEST_WORDS+=' maxcpus=1'
 
 here() { on host1 vmtwin status "$name" --json | jq -r '.units[0].hosts[] | select(.state == "PRIM").host'; }
 typed() { type_line "$(other "$(here)")" "vmtwin $*"; }
