@@ -42,7 +42,7 @@ moves() { # TO [REMARK]
 }
 
 # The lines of docs/guide/SNAPSHOTS.md. The snapshot is made on the VM's host, and the rest is done on the other one.
-guide_line() { blocks "$repo/docs/guide/SNAPSHOTS.md" | sed -n "s/^$1 1 //p"; } # SECTION
+guide_line() { blocks "$repo/docs/guide/SNAPSHOTS.md" | sed -n "s/^$1 1 //p" | grep . || echo "no-section-$1"; } # SECTION
 reverts_on() { # HOST
 	local reads
 	cp "$console" "$world/snapshot.log"
@@ -56,7 +56,7 @@ reverts_on() { # HOST
 	check "$scenario: that has gone back" not nothing_lost
 	check "$scenario: so have UEFI variables and TPM, by one boot" has_its_states 1
 	need "$scenario: the disk is that of the snapshot" follows "$world/snapshot.log"
-	check "$scenario: the snapshot is deleted" type_line host1 "$(guide_line delete_it)"
+	check "$scenario: the snapshot is deleted" type_line host1 "$(guide_line delete_one)"
 	settled
 }
 
