@@ -68,6 +68,7 @@ int data_path_open_parts(struct data_path *path)
 void data_path_stop_parts(struct data_path *path)
 {
 	path_defer_stop(path);
+	early_flush_forget(path);
 	resync_stop_timers(path);
 }
 

@@ -10,6 +10,9 @@
  */
 #define MIN_BALANCE_TO_PREDICT 4
 #define MAX_BALANCE 8
+#define MIN_STREAK_TO_PREDICT 4
+/* With a slower disk, writes lose more behind the early flushes than commits gain by them. */
+#define MAX_DISK_ROUND_TRIPS 3
 
 static uint64_t *balance_ns(struct flush_predictor *p)
 {
@@ -32,8 +35,27 @@ bool predictor_on_write(struct flush_predictor *p, bool only_write_in_flight)
 	return p->flush_expected && *balance_ns(p) > MIN_BALANCE_TO_PREDICT * p->flush_ns;
 }
 
-void predictor_on_flush(struct flush_predictor *p)
+/* The longest time between two flushes of a guest that commits without a pause. */
+static uint64_t streak_gap_ns(const struct flush_predictor *p)
 {
+	return 2 * (p->shortest_ns + p->flush_ns);
+}
+
+uint64_t predictor_spacing_ns(const struct flush_predictor *p)
+{
+	return p->flush_ns - MIN(p->flush_ns, p->shortest_ns);
+}
+
+bool predictor_expects_group(const struct flush_predictor *p, uint64_t now_ns)
+{
+	return p->streak >= MIN_STREAK_TO_PREDICT && now_ns - p->flushed_ns <= streak_gap_ns(p) &&
+	       predictor_spacing_ns(p) < MAX_DISK_ROUND_TRIPS * p->shortest_ns;
+}
+
+void predictor_on_flush(struct flush_predictor *p, uint64_t now_ns)
+{
+	p->streak = now_ns - p->flushed_ns <= streak_gap_ns(p) ? p->streak + 1 : 0;
+	p->flushed_ns = now_ns;
 	if (p->flush_expected)
 		*balance_ns(p) = MIN(*balance_ns(p) + MIN(p->round_trip_ns, p->flush_ns),
 				     MAX_BALANCE * p->flush_ns);
@@ -45,6 +67,7 @@ void predictor_on_flush(struct flush_predictor *p)
 void predictor_record_write_time(struct flush_predictor *p, uint64_t ns)
 {
 	p->round_trip_ns = p->round_trip_ns ? MIN(ns, 2 * p->round_trip_ns) : ns;
+	p->shortest_ns = p->shortest_ns ? MIN(ns, p->shortest_ns + p->shortest_ns / 64) : ns;
 }
 
 void predictor_record_flush_time(struct flush_predictor *p, uint64_t ns)

@@ -6,6 +6,9 @@
  * flush. So each position in the guest's rhythm of writes has a balance of the time that predicting
  * would have saved there recently, and a flush is predicted only if that balance is high enough.
  * The slower the peer's disk, the more regular the guest has to be.
+ *
+ * Writes that overlap in time have no rhythm. For such a group a flush is predicted while the guest
+ * flushes without a pause, unless the peer's disk takes much longer than the network.
  */
 #ifndef VMTWIN_MIRROR_PATH_STREAM_FLUSH_PREDICTOR_H
 #define VMTWIN_MIRROR_PATH_STREAM_FLUSH_PREDICTOR_H
@@ -25,7 +28,10 @@ struct flush_predictor {
 	uint64_t balances_ns[MAX_TRACKED_WRITES + 1][MAX_TRACKED_WRITES];
 	/* The number of writes between the last two flushes, and since the last one. */
 	uint64_t writes_before_flush, writes_since_flush;
-	bool flush_expected; /* the last write's balance is not updated yet */
+	bool flush_expected;  /* the last write's balance is not updated yet */
+	uint64_t shortest_ns; /* of the recent round trips: one that has waited for no flush */
+	uint64_t flushed_ns;  /* when the guest has last flushed */
+	uint64_t streak;      /* its flushes since its last pause */
 };
 
 /*
@@ -33,8 +39,12 @@ struct flush_predictor {
  * flight. Returns true if a flush should be sent right behind it.
  */
 bool predictor_on_write(struct flush_predictor *p, bool only_write_in_flight);
+/* Returns true if a flush should follow the writes that are sent while others are in flight. */
+bool predictor_expects_group(const struct flush_predictor *p, uint64_t now_ns);
+/* Returns the least time between two such flushes, so that they do not queue on the peer. */
+uint64_t predictor_spacing_ns(const struct flush_predictor *p);
 /* Records a flush of the guest, and credits the preceding write's position with the saved time. */
-void predictor_on_flush(struct flush_predictor *p);
+void predictor_on_flush(struct flush_predictor *p, uint64_t now_ns);
 /* Records that the peer took ns nanoseconds to acknowledge a write. */
 void predictor_record_write_time(struct flush_predictor *p, uint64_t ns);
 /* Records that the peer took ns nanoseconds to acknowledge a flush. */

@@ -81,6 +81,11 @@ void stream_note_times(struct data_path *path, struct store_inode *inode);
 /* Releases inode's id on both hosts if the file has no name, and no user but the caller. */
 void stream_note_gone(struct data_path *path, struct store_inode *inode);
 
+/* ---- early_flush.c ---- */
+
+/* Stops the timer of the early flushes, and forgets what was sent and learnt. */
+void early_flush_forget(struct data_path *path);
+
 /* ---- applier.c ---- */
 
 /*

@@ -23,9 +23,11 @@ struct checkpoint_steps {
 };
 
 struct early_flush {
+	struct ring_timer timer; /* sends the flush that follows a group of writes */
+	struct data_path *path;
 	struct flush_predictor predictor;
-	/* The sequence number of the last early flush, until the guest flushes; otherwise 0. */
-	uint64_t seq;
+	uint64_t sent_ns;     /* when the last flush was sent, an early one or the guest's */
+	uint64_t durable_seq; /* the last of them that the peer has done, or 0 */
 };
 
 struct stream {
@@ -59,12 +61,12 @@ void stream_send(struct path_op *op);
 /* Sends an early flush behind op, a guest's write that was just sent, if a flush is predicted. */
 void early_flush_follow(const struct path_op *op);
 /*
- * Lets op, a guest's flush, take the place of the early flush if that was the last frame sent.
- * Returns true if so; op then needs no frame of its own.
+ * Lets op, a guest's flush, join an earlier one that covers all that the guest has had an answer
+ * for. Returns true if there is one; op then needs no frame of its own.
  */
 bool early_flush_join(struct path_op *op);
-/* Passes the round-trip time of an acknowledged write or flush to the predictor. */
-void early_flush_time(const struct path_op *op);
+/* Takes note of a frame that the peer has acknowledged: of its time, and of what is durable. */
+void early_flush_confirmed(const struct path_op *op);
 /* stream.c */
 /* Records and logs that the target is out of space, if its result res for op says so. */
 void stream_note_space(const struct path_op *op, int res);

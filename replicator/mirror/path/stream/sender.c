@@ -159,7 +159,7 @@ void stream_forget_window(struct data_path *path)
 			path_transition(op, WRITE_STREAM_ENDED);
 	path->next_seq = 1;
 	path->oldest_seq = 1;
-	path->stream->early = (struct early_flush){};
+	early_flush_forget(path);
 	path_set_ahead(path, VT_SYNC);
 }
 
@@ -198,7 +198,7 @@ static void on_ack(struct data_path *path, uint64_t seq, int32_t res)
 			op->life.peer == PEER_DROPPED ? WRITE_DROPPED_CONFIRMED : WRITE_CONFIRMED);
 	op->peer_res = res > 0 ? 0 : res;
 	stream_note_space(op, res);
-	early_flush_time(op);
+	early_flush_confirmed(op);
 	if (op->on_ack)
 		op->on_ack(op);
 	else

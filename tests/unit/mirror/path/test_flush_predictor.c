@@ -21,7 +21,7 @@ static void commit(struct score *s, unsigned writes, uint64_t flush_ns)
 		*(writes ? &s->wrong : &s->right) += predictor_on_write(&s->guess, true);
 		predictor_record_write_time(&s->guess, TRIP);
 	}
-	predictor_on_flush(&s->guess);
+	predictor_on_flush(&s->guess, s->plain_ns);
 	predictor_record_flush_time(&s->guess, flush_ns);
 }
 
@@ -64,6 +64,26 @@ static void only_lone_writes_count(void **)
 	assert_false(predictor_on_write(&s.guess, false));
 }
 
+static void groups_are_followed_while_the_guest_keeps_flushing(void **)
+{
+	struct score s = after_turns(1, 1, SSD);
+	assert_true(predictor_expects_group(&s.guess, s.plain_ns + TRIP));
+	assert_in_range(predictor_spacing_ns(&s.guess), SSD - TRIP, SSD - TRIP + 10);
+	assert_false(predictor_expects_group(&s.guess, s.plain_ns + 10 * SSD));
+	commit(&s, 100, SSD);
+	assert_false(predictor_expects_group(&s.guess, s.plain_ns));
+}
+
+static void groups_are_not_followed_to_a_slow_disk(void **)
+{
+	struct score s = after_turns(1, 1, HARD_DISK);
+	assert_false(predictor_expects_group(&s.guess, s.plain_ns));
+	/* Writes that have waited behind a flush are no sign of a long link. */
+	for (int i = 0; i < 10; i++)
+		predictor_record_write_time(&s.guess, HARD_DISK);
+	assert_false(predictor_expects_group(&s.guess, s.plain_ns));
+}
+
 static void a_rhythm_is_forgotten(void **)
 {
 	struct score s = after_turns(2, 2, SSD);
@@ -94,6 +114,8 @@ int main(void)
 	    cmocka_unit_test(a_guest_that_stops_flushing_gets_one_more),
 	    cmocka_unit_test(a_slower_link_is_soon_learnt),
 	    cmocka_unit_test(only_lone_writes_count),
+	    cmocka_unit_test(groups_are_followed_while_the_guest_keeps_flushing),
+	    cmocka_unit_test(groups_are_not_followed_to_a_slow_disk),
 	    cmocka_unit_test(a_rhythm_is_forgotten),
 	    cmocka_unit_test(wrong_guesses_cost_little),
 	};
