@@ -12,7 +12,7 @@ DESTDIR ?=
 SAN ?=
 CC := gcc
 
-PKGS := glib-2.0 fuse3 liburing gnutls libqb libcpg libquorum libcmap libcfg libvotequorum libcorosync_common libvirt libvirt-qemu libxxhash liblz4 libzstd libxml-2.0 json-c libcurl libcrypt libarchive
+PKGS := glib-2.0 fuse3 liburing gnutls libcrypto libqb libcpg libquorum libcmap libcfg libvotequorum libcorosync_common libvirt libvirt-qemu libxxhash liblz4 libzstd libxml-2.0 json-c libcurl libcrypt libarchive
 system_includes = $(patsubst -I%,-isystem %,$(shell pkg-config --cflags $(1) 2>/dev/null))
 WARN := -Wall -Wextra -Wshadow -Wstrict-prototypes -Wmissing-prototypes -Wpointer-arith \
 	-Wwrite-strings -Wvla -Wformat=2 -Wundef -Wimplicit-fallthrough -Wnull-dereference
@@ -92,7 +92,7 @@ help:
 	@echo 'bench-drbd   vmtwin beside DRBD, in two machines of QEMU; BENCH_SECONDS=1: one short round'
 	@echo 'bench-backup what a backup costs the guest, and its time, memory and size; needs 50 GiB of space'
 	@echo 'bench-snapshot what a snapshot costs the guest, beside an internal one of qcow2'
-	@echo "bench-life   the time of each job in a VM's life, with 1 and 10 GiB of data; needs 50 GiB of space"
+	@echo "bench-jobs   what each command costs, and how that grows with data, VMs, backups and snapshots"
 	@echo "bench-move   a live move beside QEMU's own migration, and what it costs another VM"
 	@echo 'docs         the pages that are written from the code'
 	@echo 'repo         a signed apt repository for Debian 12 and 13, in $(BUILD)/repo (docs/guide/PACKAGES.md)'
@@ -558,16 +558,16 @@ bench-guest:
 	@packaging/deps bench
 	@$(MAKE) --no-print-directory -s -j2 lab-tree guest
 	@VT_BUILD=$(abspath $(BUILD)) tests/bench/guest
-.PHONY: bench-backup bench-snapshot bench-life bench-move bench-drbd bench-floor
+.PHONY: bench-backup bench-snapshot bench-jobs bench-move bench-drbd bench-floor
 bench-move: lab-tree guest $(BUILD)/tests/slow-link
 	@packaging/deps bench
 	@VT_BUILD=$(abspath $(BUILD)) tests/lab/run --soak --token 3000 live_cost
 bench-snapshot: lab-tree guest $(BUILD)/tests/slow-link
 	@packaging/deps bench
 	@VT_BUILD=$(abspath $(BUILD)) tests/lab/run --soak --token 3000 snapshot_cost
-bench-life: lab-tree guest $(BUILD)/tests/slow-link
-	@packaging/deps bench
-	@VT_BUILD=$(abspath $(BUILD)) VMTWIN_LAB_DISK=$${VMTWIN_LAB_DISK:-40G} tests/lab/run --soak --guest sector --token 3000 life_cost
+bench-jobs: lab-tree guest $(BUILD)/tests/slow-link
+	@packaging/deps bench && packaging/deps console && $(MAKE) --no-print-directory -s build-npm
+	@VT_BUILD=$(abspath $(BUILD)) VMTWIN_LAB_DISK=$${VMTWIN_LAB_DISK:-40G} tests/lab/run --soak --guest sector job_cost
 bench-backup: lab-tree guest
 	@packaging/deps bench
 	@VT_BUILD=$(abspath $(BUILD)) VMTWIN_LAB_DISK=$${VMTWIN_LAB_DISK:-20G} VT_GUEST_WORDS='vmtwin.rate=5 vmtwin.ring_mib=4' \

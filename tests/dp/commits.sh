@@ -51,21 +51,23 @@ early_flush_costs_little() { on_sick_disks without_reflinks on_slow_disks; }
 
 # neighbour_flushes COMMAND...: as replicator/protocol/link/neighbours.c tells it. Then the command is run.
 neighbour_flushes() { perl -ne 'print pack "QQ", 1, 1e9 * (split)[0]' /proc/uptime 1<>"$(host a)/run/commits" && "$@"; }
-on_its_way_is() { test "$(ss -Htn state established | awk '{ sum += $2 } END { print int(sum / 1024) }')" "$@"; } # -lt|-gt KIB
-stays_small() { wait_for 5 neighbour_flushes on_its_way_is -lt 600 && ! wait_for 2 neighbour_flushes on_its_way_is -gt 600 && on_its_way_is -gt 0; }
+is_paced() { ss -Htni state established | grep -q 'pacing_rate [0-9]*bps/'; }
+# Of the connection that sends the most, in ms.
+round_trip_is() { test "$(ss -Htni state established | grep -o ' rtt:[0-9]*\|bytes_sent:[0-9]*' | cut -d: -f2 | paste - - | sort -nk2 | awk 'END { print $1 }')" "$@"; }
+has_yielded() { is_paced && round_trip_is -lt 8; }
 bulk_gives_way() {
 	local IMAGE_MIB=32 FILL=full_image n load
 	ip route replace table local local 127.0.0.0/8 dev lo congctl cubic && ip route replace table local local 127.0.0.1 dev lo congctl cubic &&
 		workers_up "compress = off" && rm -f "$WORK"/w/[ab]/run/commits || return
 	for n in a b; do
-		wait_for 30 eval "sync '$(mounted a)/disk' && test -s '$(host $n)/run/commits'" || fail "$n does not tell of a flush" || return
+		wait_for 30 eval "echo | dd of='$(mounted a)/note' conv=fsync status=none && test -s '$(host $n)/run/commits'" || fail "$n does not tell of a flush" || return
 	done
 	link_at 200
 	fio --name=g --filename="$(mounted a)/disk" --rw=write --bs=1m --ioengine=libaio --iodepth=8 --direct=1 --time_based --runtime=200 >/dev/null &
 	load=$!
-	wait_for 60 on_its_way_is -gt 1000 || fail "bulk alone is held back"
-	wait_for 60 stays_small || fail "it does not give way"
-	wait_for 60 on_its_way_is -gt 1000 || fail "it gives way for ever"
+	wait_for 60 round_trip_is -gt 15 && ! is_paced || fail "bulk alone is held back"
+	wait_for 60 neighbour_flushes has_yielded || fail "it does not give way"
+	wait_for 60 round_trip_is -gt 15 && wait_for 60 not is_paced || fail "it gives way for ever"
 	kill $load
 	wait $load
 	same_data

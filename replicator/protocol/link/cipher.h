@@ -6,8 +6,8 @@
 #ifndef VMTWIN_PROTOCOL_LINK_CIPHER_H
 #define VMTWIN_PROTOCOL_LINK_CIPHER_H
 
-#include <gnutls/crypto.h>
 #include <gnutls/gnutls.h>
+#include <openssl/ossl_typ.h>
 #include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -18,9 +18,11 @@
 
 /* An AEAD cipher. One that is all zero has no key. */
 struct tls_cipher {
-	gnutls_aead_cipher_hd_t aead;
+	EVP_CIPHER_CTX *context;
 };
 
+/* Lets the library read its configuration now, so that no handshake waits for a disk. */
+bool tls_cipher_load(void);
 /*
  * Sets the algorithm and key, replacing earlier ones. Returns 0, or a GnuTLS error code, and the
  * cipher then has no key.

@@ -3,8 +3,8 @@
  * Private declarations of the data link. link.c has the interface, and reports up and down. conn.c
  * runs one connection: TLS, frames and timeouts. connect.c listens, connects and exchanges hellos.
  * move.c moves the link to a better ring. outbox.c queues frames for the connection. gauge.c
- * measures the network's speed, and compression.c decides when to compress. window.c limits the
- * data in flight, and neighbours.c detects the units that gain by that limit.
+ * measures the network's speed, and compression.c decides when to compress. pace.c slows a bulk
+ * transfer, and neighbours.c detects the units that gain by that.
  *
  * A connection that fails becomes CONN_DEAD at once, wherever that is noticed. The idle hook frees
  * it when its operations have ended, and also calls `down`. So callbacks may do anything to the
@@ -25,7 +25,7 @@
 #include "protocol/link/compression.h"
 #include "protocol/link/policy.h"
 #include "protocol/link/tls.h"
-#include "protocol/link/window.h"
+#include "protocol/link/pace.h"
 #include "protocol/wire/hello.h"
 
 #define LINK_RETRY_NS (200 * VT_NS_PER_MS)	/* between attempts to connect */
@@ -91,7 +91,7 @@ struct link_conn {
 	uint8_t *packed; /* FRAME_PAYLOAD_MAX bytes, from the first packed payload on */
 	struct compression compression;
 	uint64_t gauged_ns;
-	struct window_limit window;
+	struct link_pace pace;
 	uint8_t small[HELLO_MAX];
 	bool starved; /* no buffer: nothing is received until the pool has one */
 	bool refused; /* the reason for refusing it has been logged */
@@ -202,7 +202,7 @@ bool link_conn_reap(struct link_conn *c);
 /* gauge.c */
 
 /*
- * Samples TCP's statistics if that is due, and adapts the codec and the window. Call it after
+ * Samples TCP's statistics if that is due, and adapts the codec and the pace. Call it after
  * sending `sent` bytes, or with 0 after receiving.
  */
 void link_gauge(struct link_conn *c, size_t sent, uint64_t now_ns);

@@ -19,7 +19,7 @@ int tls_creds_init(struct tls_creds *creds, bool server, const uint8_t key[32],
 		rc = gnutls_psk_allocate_server_credentials(&creds->server_creds);
 	else
 		rc = gnutls_psk_allocate_client_credentials(&creds->client_creds);
-	if (rc)
+	if (rc || !tls_cipher_load())
 		return -ENOMEM;
 	return tls_creds_rekey(creds, key, identity);
 }

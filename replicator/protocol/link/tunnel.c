@@ -160,7 +160,7 @@ static ssize_t push(struct link_tunnel *t)
 	ssize_t n = moved(sendmsg(t->fd, &msg, MSG_NOSIGNAL));
 	if (n > 0) {
 		tls_sent(&t->tls, (size_t)n);
-		window_watch(&t->window, t->fd, (size_t)n, vt_boottime_ns());
+		link_pace_watch(&t->pacer, t->fd, vt_boottime_ns());
 	}
 	return n;
 }

@@ -10,7 +10,7 @@
 #include "base/data/kv.h"
 #include "base/log.h"
 #include "protocol/link/tls.h"
-#include "protocol/link/window.h"
+#include "protocol/link/pace.h"
 
 struct link_tunnel_config {
 	const char *authkey;	 /* corosync's file */
@@ -34,7 +34,7 @@ struct link_tunnel {
 	int fd;
 	struct tls_creds creds;
 	struct tls_session tls;
-	struct window window;
+	struct link_pacer pacer;
 };
 
 /*

@@ -2,6 +2,8 @@
 /* Sealed in place or from another buffer, a record has the bytes of one plain call of GnuTLS. */
 #include "tests/unit/unit.h"
 
+#include <gnutls/crypto.h>
+
 #include "protocol/link/tls.h"
 
 #define RECORD_MOST (TLS_HEAD + TLS_RECORD + TLS_TAIL)

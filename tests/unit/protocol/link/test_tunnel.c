@@ -180,29 +180,6 @@ static void either_end_waits_for_a_move_that_goes_on(void **)
 	config.is_wanted = NULL;
 }
 
-static void what_is_on_its_way_follows_the_rate(void **)
-{
-	assert_int_equal(window_bytes(125000000, 200), 300000);	    /* 2.4 ms at 1 Gbit/s */
-	assert_true(window_bytes(125000000, 20000) >= 2 * 2500000); /* it can grow on a long way */
-	assert_int_equal(window_bytes(0, 0), window_bytes(1000000, 1000));
-	assert_true(window_bytes(UINT64_MAX / 1000, UINT32_MAX) <= INT32_MAX);
-}
-
-/* Under vmtwind a move has no CAP_NET_ADMIN, and neither has a user other than root. */
-static void the_window_needs_no_privilege(void **)
-{
-	int size = 0, fd = socket(AF_INET, SOCK_STREAM, 0);
-	uid_t user = geteuid();
-	struct window window = {.since_ns = 0};
-	assert_true(user != 0 || seteuid(65534) == 0);
-	window_watch(&window, fd, 0, 1000 * 1000 * 1000);
-	assert_int_equal(seteuid(user), 0);
-	assert_int_equal(getsockopt(fd, SOL_SOCKET, SO_SNDBUF, &size, &(socklen_t){sizeof size}),
-			 0);
-	assert_int_equal(size, window_bytes(0, 0));
-	close(fd);
-}
-
 static void two_listeners_take_turns_on_one_port(void **)
 {
 	static const char *const ids[] = {ID, "fedcba9876543210"};
@@ -233,8 +210,6 @@ int main(void)
 	    cmocka_unit_test(the_other_host_may_come_on_another_ring),
 	    cmocka_unit_test(neither_end_waits_for_a_move_that_is_over),
 	    cmocka_unit_test(either_end_waits_for_a_move_that_goes_on),
-	    cmocka_unit_test(what_is_on_its_way_follows_the_rate),
-	    cmocka_unit_test(the_window_needs_no_privilege),
 	};
 	return cmocka_run_group_tests(tests, set_up, NULL);
 }
