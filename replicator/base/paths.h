@@ -50,6 +50,8 @@
 #define VT_DRILL_PREFIX "vmtwin-drill-"
 /* Holds a directory NAME/ for each drill. AppArmor and SELinux allow libvirt's images there. */
 #define VT_DRILL_DIR "/var/lib/libvirt/images/.vmtwin-drills"
+/* An image has this extended attribute while QEMU copies a disk into it. Its holes stay holes. */
+#define VT_COPY_ATTRIBUTE "user.vmtwin.copy"
 /* The extended attribute of an image that QEMU must not write to (vm/files/seal.h). */
 #define VT_SEAL_ATTRIBUTE "user.vmtwin.mode"
 /*

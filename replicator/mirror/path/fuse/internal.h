@@ -34,7 +34,6 @@ struct front {
 		gid_t gid;
 	} owner[FRONT_OWNERS_MAX]; /* owners shown, but not stored: owner.c */
 	unsigned owners;
-	struct front_reserve *reserves; /* the reserves of the images that grow: reserve.c */
 	char mount_dir[FRONT_MOUNT_DIR_MAX];
 };
 
@@ -55,6 +54,7 @@ enum front_reply {
 struct __attribute__((may_alias)) front_request {
 	fuse_req_t req;
 	enum front_reply reply;
+	uint32_t size; /* of a write, as the guest has asked for it */
 };
 
 /* Returns the private data of op, which lies in op->own. */
@@ -97,6 +97,8 @@ void front_change_through(const struct front_call *call);
 void front_note_handle(struct path_op *op, uint64_t fh);
 /* Returns true if the name of the requesting process's executable begins with `program`. */
 bool front_comes_from(fuse_req_t req, const char *program);
+/* Returns true if the file has this extended attribute. */
+bool front_has_attribute(struct store_inode *inode, const char *name);
 /* Installs the handlers for open, create and release in ops. */
 void front_open_ops(struct fuse_lowlevel_ops *ops);
 /* Counts req for front_changes, unless swtpm sends it in a move after all writers have closed. */
@@ -135,12 +137,12 @@ void front_read_ops(struct fuse_lowlevel_ops *ops);
 bool front_xattr_refused(fuse_req_t req, const char *name);
 
 /* reserve.c */
-/* Submits a guest's write or fallocate, after making a reserve if its image needs one. */
-void front_submit_data(struct path_op *op);
+/* Submits a guest's write, after making a reserve if its image needs one. It may shorten op. */
+void front_submit_write(struct path_op *op);
+/* Returns true if req is QEMU's fallocate for new clusters, which would hold up all writes. */
+bool front_refuses_fallocate(fuse_req_t req, const struct store_inode *inode, int mode);
 /* Records the result (0 or a positive errno) of op, which has lengthened a file for a reserve. */
 void front_reserve_made(const struct path_op *op, int error);
-/* Forgets which blocks of the file's reserve are holes. NULL stands for all files. */
-void front_reserve_forget(struct front *front, const struct store_inode *inode);
 /*
  * Records whether op's file is a qcow2 image, if op has read or written its first bytes. length is
  * the size of op->payload.

@@ -325,7 +325,6 @@ void front_destroy(struct data_path *path)
 		fuse_session_unmount(front->se); /* frees what mounting allocated, in any case */
 		fuse_session_destroy(front->se);
 	}
-	front_reserve_forget(front, NULL);
 	free(front);
 	path->front = NULL;
 }

@@ -137,16 +137,13 @@ struct fuse_open_out front_open_out(fuse_req_t req, bool writes)
 void front_opened(struct data_path *path, struct store_inode *inode,
 		  const struct fuse_open_out *out)
 {
-	/* The other host may have written to the file since this one last did. */
-	if (out->fh != FH_UNCOUNTED)
-		front_reserve_forget(path->front, inode);
 	inode->opens++;
 	inode->qemus += out->fh % FH_KINDS == FH_QEMU;
 	path->front->writers += out->fh == FH_WRITER;
 	path->front->qemu_writers += out->fh == qemus_handle(path->front);
 }
 
-static bool has_attribute(struct store_inode *inode, const char *name)
+bool front_has_attribute(struct store_inode *inode, const char *name)
 {
 	char file[STORE_PROC_PATH];
 	store_proc_path(inode, file);
@@ -156,7 +153,7 @@ static bool has_attribute(struct store_inode *inode, const char *name)
 /* S17: the seal's permissions alone would not stop a QEMU that runs as root. */
 static bool is_sealed_for(fuse_req_t req, struct store_inode *inode)
 {
-	return has_attribute(inode, VT_SEAL_ATTRIBUTE) && comes_from_qemu(req);
+	return front_has_attribute(inode, VT_SEAL_ATTRIBUTE) && comes_from_qemu(req);
 }
 
 static void open_file(fuse_req_t req, fuse_ino_t ino, bool writes)
@@ -186,7 +183,7 @@ static void open_file(fuse_req_t req, fuse_ino_t ino, bool writes)
 static bool must_note_close(const struct data_path *path, struct store_inode *inode, uint64_t fh)
 {
 	return fh == qemus_handle(path->front) && inode->qemus == 0 && !path->move.under_way &&
-	       has_attribute(inode, VT_WRITER_ATTRIBUTE);
+	       front_has_attribute(inode, VT_WRITER_ATTRIBUTE);
 }
 
 static void ll_release(fuse_req_t req, fuse_ino_t ino, struct fuse_file_info *fi)
@@ -202,8 +199,7 @@ static void ll_release(fuse_req_t req, fuse_ino_t ino, struct fuse_file_info *fi
 		inode->qemus -= fi->fh % FH_KINDS == FH_QEMU;
 	bool notes = must_note_close(path, inode, fi->fh);
 	if (inode->opens == 0) {
-		inode->reopens = false;
-		front_reserve_forget(path->front, inode);
+		inode->reopens = inode->is_disk = false;
 		stream_note_times(path, inode);
 		store_release_data(inode);
 	}

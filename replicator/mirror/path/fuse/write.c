@@ -141,9 +141,9 @@ void front_answer(struct path_op *op, int error)
 	switch (front_request_of(op)->reply) {
 	case REPLY_WRITE:
 		op->path->writes++;
-		op->path->sums.write_bytes += op->length;
+		op->path->sums.write_bytes += front_request_of(op)->size;
 		op->path->flushes += op->frame == FRAME_FLUSH;
-		fuse_reply_write(front_request_of(op)->req, op->length);
+		fuse_reply_write(front_request_of(op)->req, front_request_of(op)->size);
 		break;
 	case REPLY_ENTRY:
 		answer_entry(op, about, &st);
@@ -190,7 +190,7 @@ static void write_file(const struct front_call *call)
 		return;
 	op->inode = store_ref(front_inode_of(call->req, call->ino));
 	op->offset = (uint64_t)call->offset;
-	op->length = size;
+	op->length = front_request_of(op)->size = (uint32_t)size;
 	op->buf = front_buffer(path, size);
 	op->payload = (const uint8_t *)call->bytes;
 	if (op->buf != path->front->current) {
@@ -205,7 +205,7 @@ static void write_file(const struct front_call *call)
 	op->frame = FRAME_WRITE;
 	op->start = write_start;
 	front_note_format(op, size);
-	front_submit_data(op);
+	front_submit_write(op);
 }
 
 static void ll_write(fuse_req_t req, fuse_ino_t ino, const char *data, size_t size, off_t off,
@@ -240,7 +240,7 @@ static void allocate(const struct front_call *call)
 	front_note_handle(op, call->fh);
 	op->frame = FRAME_ZERO;
 	op->start = zero_start;
-	front_submit_data(op);
+	path_guest_submit(op);
 }
 
 static void ll_fallocate(fuse_req_t req, fuse_ino_t ino, int mode, off_t off, off_t length,
@@ -248,8 +248,10 @@ static void ll_fallocate(fuse_req_t req, fuse_ino_t ino, int mode, off_t off, of
 {
 	const int known = FALLOC_FL_KEEP_SIZE | FALLOC_FL_PUNCH_HOLE | FALLOC_FL_ZERO_RANGE;
 	const struct front_call call = {allocate, req, ino, NULL, off, length, mode, fi->fh};
-	if ((mode & ~known) || off < 0 || length <= 0 || length > INT64_MAX - off)
-		fuse_reply_err(req, mode & ~known ? EOPNOTSUPP : EINVAL);
+	if ((mode & ~known) || front_refuses_fallocate(req, front_inode_of(req, ino), mode))
+		fuse_reply_err(req, EOPNOTSUPP);
+	else if (off < 0 || length <= 0 || length > INT64_MAX - off)
+		fuse_reply_err(req, EINVAL);
 	else
 		front_change_through(&call);
 }
@@ -281,8 +283,6 @@ void front_cut(struct path_op *cut)
 {
 	uint64_t offset = 0, length = 0;
 	bool sets_size = cut->meta.flags & METAOP_SET_SIZE;
-	if (sets_size)
-		front_reserve_forget(cut->path->front, cut->inode);
 	bool due = sets_size && local_tail_next(cut->inode, cut->meta.size, &offset, &length);
 	struct path_op *op = NULL;
 	if (due)
@@ -322,7 +322,7 @@ static void make_durable(struct path_op *write)
 		return;
 	op->inode = store_ref(write->inode);
 	op->of_qemu = write->of_qemu;
-	op->length = write->length;
+	front_request_of(op)->size = front_request_of(write)->size;
 	op->datasync = true;
 	op->frame = FRAME_FLUSH;
 	op->start = fsync_start;

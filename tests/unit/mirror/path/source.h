@@ -142,7 +142,7 @@ static inline void write_to(bool disk, unsigned block, uint8_t fill)
 	memset(op->buf->mem, fill, SIZE);
 	op->payload = op->buf->mem;
 	op->offset = (uint64_t)block * SIZE;
-	op->length = SIZE;
+	op->length = front_request_of(op)->size = SIZE;
 	op->of_disk = disk;
 	path_guest_submit(op);
 }

@@ -1,13 +1,16 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* The hole behind a growing qcow2 image: who gets one, and which requests it spares. */
+/* New clusters of a qcow2 image: who gets a reserve, and which padding is left out. */
 #include "tests/unit/mirror/path/path_pair.h"
 
 #include <fcntl.h>
+#include <sys/xattr.h>
 #include <unistd.h>
 
+#include "base/paths.h"
 #include "mirror/path/fuse/internal.h"
 
 #define LONGEST_RESERVE (64u << 20)
+#define BLOCK 4096
 #define END 32u /* grains that the image has at first */
 
 static struct fuse_lowlevel_ops ops;
@@ -15,7 +18,7 @@ static struct front front;
 static struct fuse_file_info direct = {.fh = FH_QEMU, .flags = O_DIRECT};
 static struct store_inode *image;
 static const char *asker;
-static unsigned succeeded, handed_back;
+static unsigned succeeded, handed_back, refused;
 static uint64_t kernels_size;
 
 /* ---- instead of libfuse and the kernel ---- */
@@ -40,19 +43,16 @@ void *fuse_req_userdata([[maybe_unused]] fuse_req_t req)
 
 int fuse_reply_err([[maybe_unused]] fuse_req_t req, int err)
 {
-	assert_true(err == 0 || err == ENOSPC);
-	++*(err ? &handed_back : &succeeded);
+	assert_true(err == 0 || err == ENOSPC || err == EOPNOTSUPP);
+	succeeded += err == 0;
+	handed_back += err == ENOSPC;
+	refused += err == EOPNOTSUPP;
 	return 0;
 }
 
-int fuse_reply_write(fuse_req_t req, [[maybe_unused]] size_t count)
+int fuse_reply_write(fuse_req_t req, size_t count)
 {
-	return fuse_reply_err(req, 0);
-}
-
-int fuse_reply_attr(fuse_req_t req, const struct stat *attr, double attr_timeout)
-{
-	(void)attr, (void)attr_timeout;
+	assert_int_equal(count, GRAIN);
 	return fuse_reply_err(req, 0);
 }
 
@@ -72,25 +72,47 @@ static fuse_ino_t image_ino(void)
 	return (fuse_ino_t)(uintptr_t)image;
 }
 
-static void writes(uint64_t grain, const char *beginning)
+static void writes_within(uint64_t grain, size_t offset, const char *text)
 {
-	char *bytes = (char *)front.current->mem;
-	snprintf(bytes, GRAIN, "%s", beginning);
+	char *bytes = memset(front.current->mem, 0, GRAIN);
+	snprintf(bytes + offset, GRAIN - offset, "%s", text);
 	ops.write(NULL, image_ino(), bytes, GRAIN, (off_t)(grain * GRAIN), &direct);
 }
 
-/* Returns true if the answer has come at once. */
-static bool zeroes(uint64_t grain, uint64_t count)
+static void writes(uint64_t grain, const char *beginning)
 {
-	unsigned before = succeeded;
-	ops.fallocate(NULL, image_ino(), FALLOC_FL_ZERO_RANGE, (off_t)(grain * GRAIN),
-		      (off_t)(count * GRAIN), &direct);
-	return succeeded > before;
+	writes_within(grain, 0, beginning);
 }
 
 static void rests(void)
 {
 	STEPS_UNTIL(a.path.guest_count == 0);
+}
+
+/* Returns how many bytes of a cluster with this text in its middle go to the disks. */
+static uint64_t written_of(uint64_t grain, const char *text)
+{
+	writes_within(grain, GRAIN / 2, text);
+	uint64_t length = a.path.oldest_op->length;
+	rests();
+	return length;
+}
+
+static bool is_refused(int mode)
+{
+	unsigned before = refused;
+	ops.fallocate(NULL, image_ino(), mode, GRAIN, GRAIN, &direct);
+	rests();
+	return refused > before;
+}
+
+static char byte_at(const struct side *s, uint64_t offset)
+{
+	char byte = 0;
+	int fd = open(name_of(s, "image"), O_RDONLY);
+	assert_int_equal(pread(fd, &byte, 1, (off_t)offset), 1);
+	close(fd);
+	return byte;
 }
 
 static struct stat stat_of(const struct side *s)
@@ -121,7 +143,6 @@ static int begin(void **)
 	front.current = pool_get(a.path.pool, false);
 	assert_non_null(front.current);
 	front_change_ops(&ops);
-	front_name_ops(&ops);
 	fill(&a, "image", 0, END, 'd');
 	start(false);
 	STEPS_UNTIL(a.synced);
@@ -139,7 +160,6 @@ static int begin(void **)
 
 static int end(void **)
 {
-	front_reserve_forget(&front, NULL);
 	pool_put(front.current);
 	store_unref(image);
 	end_streams();
@@ -163,66 +183,78 @@ static void both_hosts_get_it_and_it_takes_no_space(void **)
 	both_are_as_long_as((1u << 14) + LONGEST_RESERVE / GRAIN);
 }
 
-static void only_a_hole_is_zeroed_at_once(void **)
+static void padding_is_left_out_of_a_hole(void **)
 {
 	reaches_the_end();
-	assert_true(zeroes(END + 1, END - 1));
-	writes(END + 5, "y");
-	assert_false(zeroes(END + 4, 2)); /* that write is still under way */
-	assert_true(zeroes(END + 4, 1) && zeroes(END + 6, 1));
-	assert_false(zeroes(END, 1));
-	assert_false(zeroes(END - 1, 1));
-	assert_false(zeroes(2 * END - 1, 2));
-	both_are_as_long_as(2 * END + 1);
-	assert_true(at(&b, "image", END - 1) == 0 && at(&b, "image", END) == 0);
-	assert_int_equal(at(&b, "image", END + 5), 0);
+	assert_int_equal(written_of(END + 5, "y"), BLOCK);
+	assert_int_equal(byte_at(&a, (END + 5) * GRAIN + GRAIN / 2), 'y');
+	assert_int_equal(byte_at(&b, (END + 5) * GRAIN + GRAIN / 2), 'y');
+	direct.flags |= O_DSYNC;
+	assert_int_equal(written_of(END + 6, "y"), BLOCK);
+	direct.flags = O_DIRECT;
+	assert_int_equal(succeeded, 3);
+}
+
+static void zeroes_replace_data(void **)
+{
+	reaches_the_end();
+	assert_int_equal(written_of(END - 1, "y"), GRAIN);
+	assert_int_equal(at(&b, "image", END - 1), 0);
+	writes_within(END + 1, GRAIN - 2, "z");
+	rests();
+	assert_int_equal(written_of(END + 1, "y"), GRAIN);
+	assert_int_equal(byte_at(&b, (END + 2) * GRAIN - 2), 0);
+}
+
+static void zeroes_alone_take_their_space(void **)
+{
+	reaches_the_end();
+	assert_int_equal(written_of(END + 1, ""), GRAIN);
+}
+
+static void a_copy_keeps_its_holes(void **)
+{
+	reaches_the_end();
+	assert_int_equal(setxattr(name_of(&a, "image"), VT_COPY_ATTRIBUTE, "", 0, 0), 0);
+	writes(END + 1, "");
+	assert_int_equal(succeeded, 2);
+	assert_int_equal(written_of(END - 1, ""), GRAIN);
+	assert_int_equal(written_of(END + 1, "y"), BLOCK);
+}
+
+static void nothing_is_left_out_while_the_hosts_may_differ(void **)
+{
+	reaches_the_end();
+	a.path.repairs_due++;
+	writes(END + 1, "y");
+	a.path.repairs_due--;
+	assert_int_equal(a.path.oldest_op->length, GRAIN);
+	rests();
 }
 
 /* The kernel sends the pieces of a large write together. */
-static void what_is_under_way_meanwhile_is_no_hole(void **)
+static void one_reserve_is_made_at_a_time(void **)
 {
-	asker = "dd";
-	writes(END + 3, "x");
-	asker = "qemu-img";
-	image->reaches = 0;
 	path_set_policy(&a.path, PATH_FROZEN);
 	writes(END + 4, "x");
 	writes(END + 6, "x");
-	assert_false(zeroes(END + 7, 1)); /* the file is not that long yet */
 	path_set_policy(&a.path, PATH_PAIR);
 	both_are_as_long_as(2 * (END + 4));
-	assert_false(zeroes(END + 6, 1));
-	rests();
 }
 
-static void an_earlier_write_that_is_held_is_no_hole(void **)
+static void only_qemus_fallocate_for_new_clusters_is_refused(void **)
 {
-	path_set_policy(&a.path, PATH_FROZEN);
-	asker = "dd";
-	writes(END + 3, "x");
-	asker = "qemu-img";
-	writes(END, "x");
-	path_set_policy(&a.path, PATH_PAIR);
-	both_are_as_long_as(2 * END);
-	assert_false(zeroes(END + 3, 1));
-	rests();
-}
-
-static void it_is_forgotten_when_the_file_may_have_changed(void **)
-{
-	reaches_the_end();
-	front_opened(&a.path, image, &(struct fuse_open_out){.fh = FH_UNCOUNTED});
-	assert_true(zeroes(END + 1, 1));
-	front_opened(&a.path, image, &(struct fuse_open_out){.fh = FH_QEMU});
-	image->opens = 0;
-	assert_false(zeroes(END + 1, 1));
-	writes(2 * END, "x");
-	both_are_as_long_as(4 * END);
-	ops.setattr(NULL, image_ino(), &(struct stat){.st_size = 3 * END * GRAIN},
-		    FUSE_SET_ATTR_SIZE, &direct);
-	both_are_as_long_as(3 * END);
-	assert_false(zeroes(3 * END - 1, 2));
-	both_are_as_long_as(3 * END + 1);
+	assert_true(is_refused(FALLOC_FL_ZERO_RANGE) && is_refused(0));
+	assert_false(is_refused(FALLOC_FL_PUNCH_HOLE | FALLOC_FL_KEEP_SIZE));
+	asker = "fallocate";
+	assert_false(is_refused(0));
+	asker = "qemu-img"; /* as for preallocation=falloc */
+	direct.flags = 0;
+	writes(1, "x");
+	direct.flags = O_DIRECT;
+	assert_false(is_refused(0));
+	writes(0, "conectix");
+	assert_false(is_refused(FALLOC_FL_ZERO_RANGE));
 }
 
 static void other_files_keep_their_length(void **)
@@ -250,8 +282,7 @@ static void a_write_that_waits_for_it_is_handed_back(void **)
 	assert_true(handed_back == 1 && succeeded == 0);
 	path_set_policy(&a.path, PATH_PAIR);
 	both_are_as_long_as(END);
-	assert_false(zeroes(END + 1, 1));
-	both_are_as_long_as(2 * (END + 1));
+	reaches_the_end();
 }
 
 int main(void)
@@ -259,10 +290,13 @@ int main(void)
 #define TEST(f) cmocka_unit_test_setup_teardown(f, begin, end)
 	const struct CMUnitTest tests[] = {
 	    TEST(both_hosts_get_it_and_it_takes_no_space),
-	    TEST(only_a_hole_is_zeroed_at_once),
-	    TEST(what_is_under_way_meanwhile_is_no_hole),
-	    TEST(an_earlier_write_that_is_held_is_no_hole),
-	    TEST(it_is_forgotten_when_the_file_may_have_changed),
+	    TEST(padding_is_left_out_of_a_hole),
+	    TEST(zeroes_replace_data),
+	    TEST(zeroes_alone_take_their_space),
+	    TEST(a_copy_keeps_its_holes),
+	    TEST(nothing_is_left_out_while_the_hosts_may_differ),
+	    TEST(one_reserve_is_made_at_a_time),
+	    TEST(only_qemus_fallocate_for_new_clusters_is_refused),
 	    TEST(other_files_keep_their_length),
 	    TEST(a_write_that_waits_for_it_is_handed_back),
 	};
