@@ -277,7 +277,8 @@ revert or restore that has begun to replace files.
 
 *add-disk* _UNIT_ _SIZE_
 	Gives the VM an empty qcow2 image in the unit's directory, on the bus of its first disk. _SIZE_ is a number with M, G
-	or T (powers of 1024), such as 100G or 1.5T. It must be a whole number of MiB, and at most 64T.
+	or T (powers of 1024), such as 100G or 1.5T. It must be a whole number of MiB, and at most 64T. Up to 15T, the image gets all of its tables
+	at once, as from virt-install; they take 160 KiB for each GiB. The images of *import-disk*, *new* and *clone* get them too.
 	If the disk cannot be plugged in, it is only added to the definition, and the command says so.
 	If the command has already added a disk of this size, and the guest has not written to it yet, no second disk is added. So it is
 	safe to repeat an interrupted command. It warns of each host that has less free space than _SIZE_.
@@ -289,7 +290,8 @@ revert or restore that has begun to replace files.
 
 *grow-disk* _UNIT_ _DISK_ [+]_SIZE_
 	Enlarges a disk, such as vdb, to a total of _SIZE_, or with + by that much, whether the VM runs or not. A smaller size is refused. The
-	new part takes no space until the guest writes to it. The command warns if a host could not hold it.
+	new part takes no space until the guest writes to it. While the VM is off and has no snapshot, that part gets its tables as with
+	*add-disk*. The command warns if a host could not hold it.
 
 *import-disk* _UNIT_ _DISK_
 	Copies the disk, such as vdb, into the unit's directory while the VM runs, switches the VM to the copy, and enters it in the

@@ -7,10 +7,8 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "base/data/rate.h"
-#include "base/os/space.h"
 #include "base/text/xml.h"
-#include "commands/job/copy_disk.h"
+#include "commands/job/image.h"
 #include "commands/job/room.h"
 #include "vm/disks/disks.h"
 
@@ -26,7 +24,6 @@ struct copy {
 	unsigned layers;
 	const char *format; /* of the new image */
 	uint64_t cluster;   /* of a new qcow2 image; 0 for the default */
-	bool preallocated;  /* its base has all its tables, as virt-install makes it */
 	bool renamed;
 	uint64_t bytes;
 	uint64_t top_size, base_size; /* as a guest sees them */
@@ -88,7 +85,6 @@ static void take_layer(struct copy *c, const struct vt_layer *l, const struct st
 	}
 	c->format = c->layers == 1 && strcmp(format_of(l), "raw") == 0 ? "raw" : "qcow2";
 	c->cluster = qcow2 ? l->head.cluster : 0;
-	c->preallocated = qcow2 && (uint64_t)st->st_size >= l->head.disk_bytes;
 	c->bytes += (uint64_t)st->st_blocks * 512;
 }
 
@@ -144,7 +140,9 @@ static enum exit_code plan(const struct birth_disks *d, struct copy *c)
 		return EX_DONE;
 	}
 	/* A cloud image is compressed, so its blocks say too little. */
-	if (job_read(job, COPY_MS, ARGV(QEMU_IMG, "measure", "-O", "qcow2", c->chain)) != 0 ||
+	const char *cluster = VT_WORD("cluster_size=%" PRIu64, c->cluster ? c->cluster : 65536);
+	if (job_read(job, COPY_MS,
+		     ARGV(QEMU_IMG, "measure", "-O", "qcow2", "-o", cluster, c->chain)) != 0 ||
 	    sscanf(job->output, "required size: %" SCNu64, &c->bytes) != 1)
 		return job_fail(job, "disk %s cannot be read: %s", c->disk->target,
 				g_strchomp(job->output));
@@ -153,64 +151,8 @@ static enum exit_code plan(const struct birth_disks *d, struct copy *c)
 
 /* ---- the copy -------------------------------------------------------------------------------- */
 
-struct watch {
-	struct job *job;
-	const char *to;
-	uint64_t total;
-	struct vt_rate rate;
-	struct job_bar bar;
-};
-
-/* Returns false if the copy must end, because the guests have grown since the room was checked. */
-static bool show_progress(struct watch *w)
-{
-	struct vt_space space;
-	struct stat st;
-	if (stat(w->to, &st) != 0 || w->total == 0)
-		return true;
-	uint64_t now_ns = vt_boottime_ns(), done = MIN((uint64_t)st.st_blocks * 512, w->total - 1);
-	vt_rate_note(&w->rate, now_ns, done);
-	const struct vt_progress now = {(long)(done * 100 / w->total),
-					vt_rate_left_s(&w->rate, now_ns, w->total - done), w->total,
-					done, vt_rate_per_s(&w->rate, now_ns)};
-	job_bar_show(&w->bar, w->job->subject, &now);
-	return !vt_space_at(w->to, &space) || vt_space_fits(&space, 0);
-}
-
-static enum exit_code run_watched(struct watch *w, const char *const argv[])
-{
-	bool has_room = true;
-	mode_t mask = umask(0077);
-	pid_t pid = vt_spawn(argv, w->job->lock > 0 ? w->job->lock : -1, 0);
-	umask(mask);
-	while (pid > 0 && has_room && !job_is_cancelled() &&
-	       !vt_child_wait_for_exit(pid, JOB_POLL_MS))
-		has_room = show_progress(w);
-	int code = vt_child_finish(pid, 0);
-	job_bar_end(&w->bar);
-	if (job_is_cancelled())
-		return job_fail(w->job, "it was cancelled");
-	if (!has_room)
-		return job_fail(w->job, "the rest of the free space is needed by the running VMs; "
-					"make room");
-	if (code != 0)
-		return job_fail(w->job, "%s could not make %s", argv[0], w->to);
-	return EX_DONE;
-}
-
-static enum exit_code convert(struct watch *w, const struct copy *c)
-{
-	g_autoptr(GString) options = g_string_new("preallocation=");
-	g_string_append(options, c->preallocated ? "metadata" : "off");
-	if (c->cluster)
-		g_string_append_printf(options, ",cluster_size=%" PRIu64, c->cluster);
-	return run_watched(w, ARGV(QEMU_IMG, "convert", "-t", "none", "-O", c->format, "-o",
-				   options->str, c->chain, w->to));
-}
-
 static enum exit_code make_image(struct job *job, const struct copy *c, const char *to)
 {
-	struct watch w = {.job = job, .to = to, .total = c->bytes};
 	if (c->renamed) {
 		int rc = dir_move(c->top, to, false);
 		if (rc < 0)
@@ -220,8 +162,14 @@ static enum exit_code make_image(struct job *job, const struct copy *c, const ch
 	job_print(job, "copying disk %s", c->disk->target);
 	/* qemu-img would need the key. */
 	if (c->disk->encrypted)
-		return run_watched(&w, ARGV(CP, c->top, to));
-	return convert(&w, c);
+		return image_write(job, to, c->bytes, ARGV(CP, c->top, to));
+	g_autoptr(GString) options = g_string_new("preallocation=");
+	g_string_append(options, image_preallocation(c->format, c->top_size));
+	if (c->cluster)
+		g_string_append_printf(options, ",cluster_size=%" PRIu64, c->cluster);
+	return image_write(job, to, c->bytes,
+			   ARGV(QEMU_IMG, "convert", "-W", "-t", "none", "-O", c->format, "-o",
+				options->str, c->chain, to));
 }
 
 static enum exit_code copy(const struct birth_disks *d, const struct copy *c)

@@ -11,7 +11,7 @@
 #include "base/os/replace.h"
 #include "commands/birth/disks.h"
 #include "commands/birth/virt_install.h"
-#include "commands/job/copy_disk.h"
+#include "commands/job/image.h"
 #include "commands/job/domains.h"
 #include "vm/definition/first_boot.h"
 #include "vm/disks/disks.h"
@@ -39,21 +39,13 @@ static bool means(const struct birth *b, const struct job_record *earlier)
 
 /* ---- the images that virt-install makes ------------------------------------------------------ */
 
-static bool has_no_data(struct job *job, const char *image)
-{
-	if (job_read(job, JOB_CALL_MS, ARGV(QEMU_IMG, "map", "--output=json", image)) != 0 ||
-	    !g_str_has_suffix(g_strchomp(job->output), "]"))
-		return false;
-	return !g_regex_match_simple("\"depth\": 0,[^}]*\"zero\": false", job->output, 0, 0);
-}
-
 /* Somebody may have used such a name since the job was interrupted. */
-static void remove_made(struct job *job, const char *lines)
+static void remove_made(const char *lines)
 {
 	struct stat st;
 	g_auto(GStrv) images = g_strsplit(lines, "\n", -1);
 	for (char **image = images; *image; image++)
-		if (lstat(*image, &st) == 0 && S_ISREG(st.st_mode) && has_no_data(job, *image))
+		if (lstat(*image, &st) == 0 && S_ISREG(st.st_mode) && image_has_no_data(*image))
 			unlink(*image);
 }
 
@@ -175,7 +167,7 @@ static enum exit_code choose(struct birth *b)
 	}
 	if (!b->dry_run && job_is_unit_unclaimed(b->name) &&
 	    job_record_find(&left, b->name, NULL) && !is_elsewhere(b, &left))
-		remove_made(b->job, left.made);
+		remove_made(left.made);
 	return try_options(b);
 }
 
@@ -244,7 +236,7 @@ static enum exit_code fill(struct birth *b, const char *at)
 		return job_fail(job, "virt-install's definition cannot be read");
 	if (birth_copy_disks(&disks) != EX_DONE)
 		return EX_FAILED;
-	remove_made(job, job->record.made);
+	remove_made(job->record.made);
 	g_autofree char *xml = vm_disks_format_xml(def.doc);
 	return put(job, at, VT_WORD("%s.xml", b->name), xml);
 }
@@ -255,7 +247,7 @@ static enum exit_code make(struct birth *b)
 {
 	enum exit_code code = birth_make_directory(b, VT_NEW_MAKING, fill);
 	if (code != EX_DONE)
-		remove_made(b->job, b->job->record.made);
+		remove_made(b->job->record.made);
 	return code;
 }
 

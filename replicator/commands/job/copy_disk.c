@@ -7,6 +7,7 @@
 #include <poll.h>
 #include <stdlib.h>
 #include <sys/stat.h>
+#include <sys/xattr.h>
 #include <unistd.h>
 
 #include "base/os/space.h"
@@ -24,7 +25,6 @@
 #define POLL_MS 500
 #define STUCK_MINUTES 30 /* the copy fails if what is left to copy has not shrunk for so long */
 #define QEMU_FILLS_HOLES 9001000 /* 9.1 */
-#define CONVERT_MS (24 * 3600 * 1000)
 
 /* The state of the running VM's disk, as libvirt reports it. */
 struct seen {
@@ -77,9 +77,13 @@ uint64_t copy_disk_bytes(struct job *job, const struct copy_disk *copy, bool liv
 		return info.physical;
 	if (known && live && strcmp(copy->format, "raw") == 0 && fills_holes(copy))
 		return info.capacity;
-	if (measure(job, copy, &bytes))
-		return bytes;
-	return info.capacity;
+	if (!measure(job, copy, &bytes))
+		return info.capacity;
+	/* QEMU also copies the unused clusters of a preallocated image. A unit leaves them out. */
+	uint64_t stored = 0;
+	if (live && !copy->in_unit)
+		stored = image_stored_bytes(copy->source);
+	return MAX(bytes, stored);
 }
 
 /* ---- a disk that the guest uses -------------------------------------------------------------- */
@@ -87,6 +91,25 @@ uint64_t copy_disk_bytes(struct job *job, const struct copy_disk *copy, bool liv
 static int libvirt_fails(struct vt_fail *why, const char *doing)
 {
 	return vt_fail(why, -EIO, "libvirt does not %s: %s", doing, virGetLastErrorMessage());
+}
+
+/* Otherwise libvirt makes the file. */
+static bool is_prepared(const struct copy_disk *c)
+{
+	return c->in_unit && !c->shallow && strcmp(c->format, "qcow2") == 0;
+}
+
+static enum exit_code prepare(struct job *job, const struct copy_disk *c)
+{
+	virDomainBlockInfo info;
+	if (virDomainGetBlockInfo(c->dom, c->target, &info, 0) < 0)
+		return job_fail(job, "libvirt does not tell the size of disk %s: %s", c->target,
+				virGetLastErrorMessage());
+	if (image_create(job, c->to, info.capacity) != EX_DONE)
+		return EX_FAILED;
+	if (setxattr(c->to, VT_COPY_ATTRIBUTE, "", 0, 0) < 0)
+		return job_fail(job, "cannot mark %s: %s", c->to, strerror(errno));
+	return EX_DONE;
 }
 
 static int begin(const struct copy_disk *c, struct vt_fail *why)
@@ -104,9 +127,12 @@ static int begin(const struct copy_disk *c, struct vt_fail *why)
 	xmlFree(file);
 	if (len < 0)
 		return vt_fail(why, -ENOMEM, "out of memory");
-	int rc = virDomainBlockCopy(c->dom, c->target, xml, NULL, 0,
-				    VIR_DOMAIN_BLOCK_COPY_TRANSIENT_JOB |
-					(c->shallow ? VIR_DOMAIN_BLOCK_COPY_SHALLOW : 0));
+	unsigned flags = VIR_DOMAIN_BLOCK_COPY_TRANSIENT_JOB;
+	if (c->shallow)
+		flags |= VIR_DOMAIN_BLOCK_COPY_SHALLOW;
+	if (is_prepared(c))
+		flags |= VIR_DOMAIN_BLOCK_COPY_REUSE_EXT;
+	int rc = virDomainBlockCopy(c->dom, c->target, xml, NULL, 0, flags);
 	free(xml);
 	if (rc != 0)
 		return libvirt_fails(why, "copy the disk");
@@ -203,20 +229,32 @@ static enum exit_code refuse_existing(const struct job *job, const struct copy_d
 			c->target, c->to);
 }
 
+/* A block job that prevents this one belongs to another program, and is left alone. */
+static enum exit_code start(struct job *job, const struct copy_disk *c)
+{
+	struct vt_fail why = {};
+	if (refuse_existing(job, c) != EX_DONE)
+		return EX_FAILED;
+	enum exit_code code = EX_DONE;
+	if (is_prepared(c))
+		code = prepare(job, c);
+	if (code == EX_DONE && begin(c, &why) < 0)
+		code = job_fail(job, "%s", why.text);
+	if (code != EX_DONE && is_prepared(c))
+		unlink(c->to);
+	return code;
+}
+
 enum exit_code copy_disk_live(struct job *job, const struct copy_disk *copy)
 {
 	struct vt_fail why = {};
-	if (!copy->begun && refuse_existing(job, copy) != EX_DONE)
+	if (!copy->begun && start(job, copy) != EX_DONE)
 		return EX_FAILED;
-	/*
-	 * Nothing is cleaned up if this fails: libvirt removes the file itself, and a block job
-	 * that prevents this one belongs to another program.
-	 */
-	if (!copy->begun && begin(copy, &why) < 0)
-		return job_fail(job, "%s", why.text);
 	job_print(job, "copying disk %s to %s, while the VM runs", copy->target, copy->to);
-	if (copy_disk_await(job, copy, &why) < 0 ||
-	    (copy->before_switch && copy->before_switch(job, copy, &why) < 0))
+	if (copy_disk_await(job, copy, &why) < 0)
+		return give_up(job, copy, false, &why);
+	removexattr(copy->to, VT_COPY_ATTRIBUTE);
+	if (copy->before_switch && copy->before_switch(job, copy, &why) < 0)
 		return give_up(job, copy, false, &why);
 	if (virDomainBlockJobAbort(copy->dom, copy->target, VIR_DOMAIN_BLOCK_JOB_ABORT_PIVOT) < 0) {
 		libvirt_fails(&why, "switch to the copy");
@@ -283,21 +321,24 @@ void copy_disk_give_up(const struct job *job, const struct job_record *record)
 
 /* ---- a disk that no running VM has ----------------------------------------------------------- */
 
-enum exit_code copy_disk_idle(struct job *job, const struct copy_disk *copy)
+enum exit_code copy_disk_idle(struct job *job, const struct copy_disk *copy, uint64_t bytes)
 {
 	char dir[DIR_PATH_MAX], temp[DIR_PATH_MAX + 80];
+	virDomainBlockInfo info = {};
 	if (refuse_existing(job, copy) != EX_DONE)
 		return EX_FAILED;
 	dir_parent(dir, copy->to);
-	/* The next run writes over what a killed one has left. */
 	snprintf(temp, sizeof temp, "%s/.import-%.63s", dir, copy->target);
+	unlink(temp); /* what a killed run has left */
 	job_print(job, "copying disk %s to %s", copy->target, copy->to);
-	mode_t mask = umask(0077);
+	virDomainGetBlockInfo(copy->dom, copy->target, &info, 0);
+	const char *option =
+	    VT_WORD("preallocation=%s", image_preallocation(copy->format, info.capacity));
+	/* With -W a write need not wait until the other host has the one before. */
 	enum exit_code code =
-	    job_run(job, CONVERT_MS,
-		    ARGV(QEMU_IMG, "convert", "-t", "none", "-f", copy->source_format, "-O",
-			 copy->format, copy->source, temp));
-	umask(mask);
+	    image_write(job, temp, bytes,
+			ARGV(QEMU_IMG, "convert", "-W", "-t", "none", "-f", copy->source_format,
+			     "-O", copy->format, "-o", option, copy->source, temp));
 	if (code == EX_DONE) {
 		int rc = dir_move(temp, copy->to, false);
 		if (rc < 0)

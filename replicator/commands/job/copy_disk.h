@@ -8,9 +8,7 @@
 
 #include <libvirt/libvirt.h>
 
-#include "commands/job/job.h"
-
-#define QEMU_IMG "/usr/bin/qemu-img"
+#include "commands/job/image.h"
 
 struct copy_disk {
 	virDomainPtr dom;
@@ -18,6 +16,7 @@ struct copy_disk {
 	const char *source, *source_format; /* its top image: a path, if it has one */
 	const char *to, *format;	    /* the new file, in a directory that exists */
 	bool shallow;			    /* only the top image; else the chain is flattened */
+	bool in_unit;			    /* the new file is in a unit's mount */
 	bool begun;			    /* an interrupted run began it; QEMU still copies */
 	/*
 	 * For live copies only; may be NULL. It is called when the copy is complete, before the VM
@@ -54,9 +53,10 @@ int copy_disk_await(struct job *job, const struct copy_disk *c, struct vt_fail *
 void copy_disk_give_up(const struct job *job, const struct job_record *record);
 
 /*
- * Copies a disk that no running VM uses, with qemu-img. The backing chain is always flattened. The
- * file copy->to appears only when it is complete. Returns an exit code, and has printed the error.
+ * Copies a disk that no running VM uses, with qemu-img; `bytes` is from copy_disk_bytes(). The
+ * backing chain is always flattened. The file copy->to appears only when it is complete. Returns an
+ * exit code, and has printed the error.
  */
-enum exit_code copy_disk_idle(struct job *job, const struct copy_disk *copy);
+enum exit_code copy_disk_idle(struct job *job, const struct copy_disk *copy, uint64_t bytes);
 
 #endif

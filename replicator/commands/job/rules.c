@@ -94,12 +94,6 @@ const struct forecast_action *set_find_interruption(const struct forecast *plan,
 	return NULL;
 }
 
-bool add_disk_is_untouched(uint64_t file_bytes, uint64_t disk_mib)
-{
-	const uint64_t cluster = 65536, table = (disk_mib / 512 * 8 / cluster + 1) * cluster;
-	return file_bytes <= 3 * cluster + table;
-}
-
 bool add_disk_has_made(const struct vt_unitconf *conf, const char *path)
 {
 	size_t len = strlen(conf->directory), name = strlen(conf->name);

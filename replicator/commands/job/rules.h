@@ -59,11 +59,6 @@ enum unprotect_keeper unprotect_choose(const struct unit_history *here,
 const struct forecast_action *set_find_interruption(const struct forecast *plan,
 						    bool (*moves_live)(const char *unit));
 
-/*
- * Returns true if a qcow2 image of file_bytes, for a disk of disk_mib, is so short that it holds
- * only its header and tables, and no data.
- */
-bool add_disk_is_untouched(uint64_t file_bytes, uint64_t disk_mib);
 /* Returns true if `path` begins with DIRECTORY/UNIT-, as the images that add-disk creates do. */
 bool add_disk_has_made(const struct vt_unitconf *conf, const char *path);
 

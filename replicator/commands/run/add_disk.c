@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* vmtwin add-disk: adds an empty image in the unit, on a bus that the guest has a driver for. */
-#include <fcntl.h>
 #include <libvirt/virterror.h>
 #include <stdlib.h>
 #include <sys/param.h>
@@ -13,8 +12,6 @@
 #include "commands/job/rules.h"
 #include "vm/definition/tuning.h"
 #include "vm/disks/disks.h"
-
-#define EMPTY_BYTES (2u << 20) /* an empty image of the largest size takes less */
 
 static const char *first_bus(const struct disks *d)
 {
@@ -110,24 +107,25 @@ static enum exit_code add_image(struct disks *d, const char *path, const char *t
 /* If libvirt's answer was lost, the VM may have the image all the same. */
 static void drop_unused(struct disks *d, const char *path)
 {
-	if (!path[0] || disks_refresh(d) != EX_DONE || !add_disk_has_made(&d->job.conf, path) ||
-	    disks_uses(d, path))
-		return;
-	int fd = open(path, O_RDONLY | O_NOFOLLOW | O_CLOEXEC);
-	if (fd < 0)
-		return;
-	if (vt_image_is_empty(fd))
+	struct stat st;
+	if (path[0] && disks_refresh(d) == EX_DONE && add_disk_has_made(&d->job.conf, path) &&
+	    !disks_uses(d, path) && lstat(path, &st) == 0 && S_ISREG(st.st_mode) &&
+	    image_has_no_data(path))
 		unlink(path);
-	close(fd);
 }
 
-/* Returns true for a qcow2 image of this size to which nothing was written. */
-static bool is_untouched(const char *path, unsigned long long mib)
+/*
+ * Returns true for a qcow2 image of this size to which nothing was written. The space that it takes
+ * spares most images the look at all of their tables.
+ */
+static bool is_untouched(const char *path, uint64_t disk_bytes)
 {
 	uint64_t size = 0;
 	struct stat st;
-	return stat(path, &st) == 0 && add_disk_is_untouched((uint64_t)st.st_size, mib) &&
-	       vt_image_disk_bytes(path, "qcow2", &size) == 0 && size == mib << 20;
+	return vt_image_disk_bytes(path, "qcow2", &size) == 0 && size == disk_bytes &&
+	       stat(path, &st) == 0 &&
+	       (uint64_t)st.st_blocks * 512 <= 2 * image_tables_bytes(size) &&
+	       image_has_no_data(path);
 }
 
 /*
@@ -140,7 +138,7 @@ static const char *find_earlier(const struct disks *d)
 	for (const struct def_disk *disk = d->defined.disks; disk; disk = disk->next)
 		if (add_disk_has_made(&d->job.conf, disk->image.file) &&
 		    (strcmp(disk->image.file, made) == 0 ||
-		     is_untouched(disk->image.file, d->size_mib)))
+		     is_untouched(disk->image.file, d->size_mib << 20)))
 			return disk->target;
 	return NULL;
 }
@@ -163,14 +161,13 @@ static enum exit_code add(struct disks *d)
 	if (!vm_disks_free_target(&d->live, &d->defined, bus, target))
 		return job_fail(&d->job, "it has 26 disks on the bus %s already", bus);
 	snprintf(name, sizeof name, "%s-%s.qcow2", d->job.conf.name, target);
-	const struct room_need need = {&d->job.conf, "a new disk", EMPTY_BYTES, EMPTY_BYTES};
+	uint64_t tables = image_tables_bytes(d->size_mib << 20);
+	const struct room_need need = {&d->job.conf, "a new disk", tables, tables};
 	if (room_check(&d->job, &need) != EX_DONE || disks_new_path(d, name, path) != EX_DONE ||
 	    job_phase(&d->job, VT_ADD_DISK_ADDING) != EX_DONE)
 		return EX_FAILED;
 	d->job.changed = false; /* a failure removes the image again */
-	umask(0077);
-	enum exit_code code = job_run(&d->job, JOB_CALL_MS,
-				      ARGV(QEMU_IMG, "create", "-q", "-f", "qcow2", path, d->size));
+	enum exit_code code = image_create(&d->job, path, d->size_mib << 20);
 	if (code == EX_DONE)
 		code = add_image(d, path, target, bus);
 	if (code != EX_DONE) {

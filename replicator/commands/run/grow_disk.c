@@ -2,6 +2,7 @@
 /* vmtwin grow-disk: makes a disk larger, and never smaller. */
 #include <inttypes.h>
 #include <stdlib.h>
+#include <sys/stat.h>
 
 #include "base/report/progress.h"
 #include "commands/job/room.h"
@@ -10,7 +11,6 @@
 #include "vm/snapshot/overlays.h"
 
 #define LOCK_MS 30000
-#define TABLES_BYTES (2u << 20) /* the new space itself is a hole */
 
 struct growth {
 	struct disks d;
@@ -48,15 +48,34 @@ static enum exit_code find_size(struct disks *d, const struct vt_layer *image, u
 	return EX_DONE;
 }
 
-/* Without --shrink, qemu-img refuses a smaller size too. It also refuses if a VM has started. */
-static enum exit_code resize(struct disks *d, const struct vt_layer *image, uint64_t bytes)
+/*
+ * Without --shrink, qemu-img refuses a smaller size too. It also refuses if a VM has started. An
+ * overlay is not preallocated, because its merge would then read all of the new part.
+ */
+static enum exit_code resize_idle(struct job *job, const struct vt_layer *image, uint64_t before,
+				  uint64_t after)
 {
-	const char *format = image->format[0] ? image->format : "raw";
+	const char *format = image->format[0] ? image->format : "raw", *preallocation = "off";
+	struct stat st;
+	if (image->head.len == 0 && stat(image->path, &st) == 0)
+		preallocation =
+		    image_preallocation(format, MAX(before, (uint64_t)st.st_size) + after - before);
+	return image_write(job, image->path, image_tables_bytes(after - before),
+			   ARGV(QEMU_IMG, "resize", "-q", "-f", format, "--preallocation",
+				preallocation, image->path, VT_WORD("%" PRIu64, after)));
+}
+
+/* A running QEMU has no way to preallocate. */
+static enum exit_code resize(struct disks *d, const struct vt_layer *image, uint64_t before,
+			     uint64_t after)
+{
+	uint64_t tables = image_tables_bytes(d->live.valid ? 0 : after - before);
+	if (room_check(&d->job, &(struct room_need){&d->job.conf, "a larger disk", tables,
+						    tables}) != EX_DONE)
+		return EX_FAILED;
 	if (!d->live.valid)
-		return job_run(&d->job, JOB_CALL_MS,
-			       ARGV(QEMU_IMG, "resize", "-q", "-f", format, image->path,
-				    VT_WORD("%" PRIu64, bytes)));
-	if (virDomainBlockResize(d->dom, image->target, bytes, VIR_DOMAIN_BLOCK_RESIZE_BYTES) < 0)
+		return resize_idle(&d->job, image, before, after);
+	if (virDomainBlockResize(d->dom, image->target, after, VIR_DOMAIN_BLOCK_RESIZE_BYTES) < 0)
 		return disks_fail(d, "enlarge the disk");
 	return EX_DONE;
 }
@@ -90,9 +109,7 @@ static enum exit_code grow_in(struct disks *d, const struct records *records,
 	}
 	if (snapshot_check_size(records, image.path, after, &fail) < 0)
 		return job_fail(job, "%s", fail.text);
-	if (room_check(job, &(struct room_need){&d->job.conf, "a larger disk", TABLES_BYTES,
-						TABLES_BYTES}) != EX_DONE ||
-	    resize(d, &image, after) != EX_DONE)
+	if (resize(d, &image, before, after) != EX_DONE)
 		return EX_FAILED;
 	job_print(job, "disk %s has grown from %s to %s. Now enlarge the partition in the guest",
 		  image.target, size, vt_size_text(after, (char[VT_SIZE_TEXT]){""}));

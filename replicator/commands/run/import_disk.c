@@ -89,16 +89,18 @@ static enum exit_code copy_in(struct disks *d, struct import_disk *disk, bool li
 				       .to = disk->copy,
 				       .format = disk->format,
 				       .shallow = shallow,
+				       .in_unit = true,
 				       .begun = live && disk->copy[0],
 				       .before_switch = record_switch};
 	struct vt_fail fail = {};
+	uint64_t bytes = 0;
 	if (live && vm_check_no_dirty_layer(d->job.conf.name, d->job.conf.domain,
 					    disks_walk(d, &d->live).where, &fail) < 0)
 		return job_fail(&d->job, "%s", fail.text);
 	if (!copy.begun) {
 		char what[80];
 		copy_disk_give_up(&d->job, &d->job.record); /* of an interrupted run */
-		uint64_t bytes = copy_disk_bytes(&d->job, &copy, live);
+		bytes = copy_disk_bytes(&d->job, &copy, live);
 		snprintf(what, sizeof what, "disk %s", disk->target);
 		if (room_check(&d->job, &(struct room_need){&d->job.conf, what, bytes, bytes}) !=
 			EX_DONE ||
@@ -114,7 +116,7 @@ static enum exit_code copy_in(struct disks *d, struct import_disk *disk, bool li
 	if (live)
 		code = copy_disk_live(&d->job, &copy);
 	else
-		code = copy_disk_idle(&d->job, &copy);
+		code = copy_disk_idle(&d->job, &copy, bytes);
 	if (code != EX_DONE)
 		return code;
 	return disks_refresh(d);

@@ -121,12 +121,9 @@ static void set_finds_what_takes_a_vm_down(void **)
 	assert_ptr_equal(set_find_interruption(&plan, only_vm1), &plan.action[2]);
 }
 
-static void add_disk_knows_its_empty_image(void **)
+static void add_disk_knows_its_image(void **)
 {
 	const struct vt_unitconf conf = {.name = "vm1", .directory = "/srv/vm1"};
-	assert_true(add_disk_is_untouched(196624, 1024));
-	assert_true(add_disk_is_untouched(1245184, 64 << 20));
-	assert_false(add_disk_is_untouched(393216, 1024)); /* one cluster of data */
 	assert_true(add_disk_has_made(&conf, "/srv/vm1/vm1-vdb.qcow2"));
 	assert_false(add_disk_has_made(&conf, "/srv/vm1/vm1.qcow2"));
 	assert_false(add_disk_has_made(&conf, "/srv/vm1-vm1-vdb.qcow2"));
@@ -186,7 +183,7 @@ int main(void)
 	    cmocka_unit_test(unprotect_never_drops_the_newest_or_the_only_copy),
 	    cmocka_unit_test(unprotect_keeps_no_copy_that_is_behind),
 	    cmocka_unit_test(set_finds_what_takes_a_vm_down),
-	    cmocka_unit_test(add_disk_knows_its_empty_image),
+	    cmocka_unit_test(add_disk_knows_its_image),
 	    cmocka_unit_test(import_refuses_what_is_unclear),
 	    cmocka_unit_test(import_leaves_nothing_outside),
 	};
