@@ -4,6 +4,7 @@
 
 #include <unistd.h>
 
+#include "base/text/progress_line.h"
 #include "crm-config/plan/cluster/parts.h"
 #include "vm/trial/start.h"
 #include "vm/trial/unit.h"
@@ -43,11 +44,17 @@ void config_check_by_trials(const struct config_facts *f, const char *host_conf,
 			    struct findings *out)
 {
 	bool allowed = trial_is_allowed(host_conf), goes_on = allowed && geteuid() == 0;
+	bool shown = false;
 	if (!allowed && f->named > 0)
 		report_finding(out, FINDING_OK,
 			       "trial starts: none are made on this host, because of %s",
 			       host_conf);
-	for (unsigned i = 0; goes_on && i < f->named; i++)
+	for (unsigned i = 0; goes_on && i < f->named; i++) {
+		if (isatty(STDERR_FILENO))
+			progress_line_draw(stderr, &shown, "trial start %u of %u: %s", i + 1,
+					   f->named, f->unit[i].domain);
 		if (trial_place_of(&f->unit[i]) != TRIAL_NOWHERE)
 			goes_on = try_unit(&f->unit[i], out);
+	}
+	progress_line_clear(stderr, &shown);
 }

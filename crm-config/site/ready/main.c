@@ -323,11 +323,10 @@ static bool run_part(struct judge *j, struct part *p)
 	return true;
 }
 
-static void report_unit(const struct judge *j, unsigned unit, bool trials)
+static void report_unit(const struct judge *j, unsigned unit, bool trials, const char *users)
 {
 	const struct vt_unitconf *u = &j->site->unit[unit];
 	struct vt_ready all = j->part[HOST].verdict[unit];
-	struct vt_fail users = {.code = 0};
 	if (all.state == VT_READY_UNREPORTED ||
 	    j->part[CLUSTER].verdict[unit].state == VT_READY_UNREPORTED)
 		return; /* the unit is new, and a part still rests */
@@ -335,9 +334,19 @@ static void report_unit(const struct judge *j, unsigned unit, bool trials)
 	trial_load(&record, u->name);
 	trial_judge(&record, u->name, j->site->self, trials, &all);
 	vt_ready_merge(&all, &j->part[CLUSTER].verdict[unit]);
-	if (j->users && tree_check_unused_by_others(u->directory, u->domain, &users) != -EBUSY)
-		users.text[0] = '\0';
-	send_verdict(j, u->name, &all, j->users ? users.text : NULL);
+	send_verdict(j, u->name, &all, users);
+}
+
+static void report_units(const struct judge *j)
+{
+	static struct vt_fail found[VT_UNITS_MAX]; /* large */
+	bool trials = trial_is_allowed(j->site->host_conf);
+	if (j->users)
+		tree_find_other_users(j->site->unit, j->site->units, found);
+	for (unsigned i = 0; i < j->site->units; i++) {
+		const char *users = found[i].code == -EBUSY ? found[i].text : "";
+		report_unit(j, i, trials, j->users ? users : NULL);
+	}
 }
 
 static void judge_what_is_due(struct judge *j)
@@ -345,10 +354,8 @@ static void judge_what_is_due(struct judge *j)
 	if (!j->site->self[0] || j->site->units == 0)
 		return;
 	bool judged = run_part(j, &j->part[CLUSTER]);
-	judged = run_part(j, &j->part[HOST]) || judged;
-	bool trials = judged && trial_is_allowed(j->site->host_conf);
-	for (unsigned i = 0; judged && i < j->site->units; i++)
-		report_unit(j, i, trials);
+	if (run_part(j, &j->part[HOST]) || judged)
+		report_units(j);
 	j->users = false;
 	ready_trials_start_due(&j->trials, j->site, j->round, j->part[HOST].verdict, j->fd);
 }

@@ -22,6 +22,7 @@
 #include "cluster/master/nodes.h"
 #include "cluster/master/publish.h"
 #include "cluster/master/queue.h"
+#include "cluster/master/ready.h"
 #include "cluster/master/self_fence.h"
 #include "cluster/master/stall.h"
 #include "cluster/master/unit.h"
@@ -145,6 +146,7 @@ static void peer_status(struct master *m, uint64_t sender, const struct group_ms
 	unit->peer_status = msg->u.status;
 	unit->has_peer_status = true;
 	master_versions_take_from_peer(m, (uint32_t)(sender >> 32), &unit->peer_status);
+	master_ready_answer_peer(unit);
 }
 
 static void to_worker(struct master *m, uint64_t sender, const struct group_msg *msg)

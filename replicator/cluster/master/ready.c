@@ -373,12 +373,17 @@ void master_ready_ask(struct master_unit *unit)
 	master_send_status(unit);
 }
 
-static void follow_peer(struct master_unit *unit, struct entry *e)
+void master_ready_answer_peer(struct master_unit *unit)
 {
-	struct vt_ready peer;
+	struct entry *e = entry_of(unit);
 	long asked = vt_kv_long(&unit->peer_status, "ready-asked", 0);
 	if (asked && asked != e->peers.number)
 		e->peers = (struct request){.number = asked, .round = ask_judge(unit->m, true)};
+}
+
+static void follow_peer(struct master_unit *unit, struct entry *e)
+{
+	struct vt_ready peer;
 	vt_ready_take(&peer, &unit->peer_status, "");
 	log_change(unit, unit->peer_name, &peer, &e->logged[1]);
 	if (vt_surroundings_same(&peer.around, &e->peer_around))

@@ -19,6 +19,8 @@ bool master_ready_child_ended(struct master *m, pid_t pid);
 void master_ready_refresh(struct master_unit *unit);
 /* Asks both hosts to check their readiness now (docs/internals/CONTROL.md, status with fresh). */
 void master_ready_ask(struct master_unit *unit);
+/* Begins that check on this host if the other host's status has a new request. */
+void master_ready_answer_peer(struct master_unit *unit);
 /* Returns true if the unit's mirror is green, but this host is not known to be ready for the VM. */
 bool master_ready_lacks(const struct master_unit *unit);
 /* Adds the status keys about the unit's readiness and its VM to kv. */

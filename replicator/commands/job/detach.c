@@ -9,7 +9,7 @@
 
 #include "base/job/run.h"
 #include "base/os/pidfd.h"
-#include "commands/job/progress_line.h"
+#include "base/text/progress_line.h"
 
 #define FOLLOW_MS 50
 

@@ -312,7 +312,9 @@ struct job_relay {
 	const char *host;
 	uint64_t id;
 	size_t offset;
-	enum exit_code code; /* once job_relay_follow() has returned false */
+	uint64_t begun_ns;
+	struct timespec pause; /* before the next job_relay_follow() */
+	enum exit_code code;   /* once job_relay_follow() has returned false */
 };
 /*
  * Starts `vmtwin WORDS` on `host` without waiting for its end, and fills r for job_relay_follow().

@@ -172,7 +172,6 @@ static void show_memory(const struct job *job, const char *host, struct job_bar 
 static enum exit_code watch_move(struct job *job, const char *host, const char *const words[],
 				 const sigset_t *in_pauses)
 {
-	const struct timespec pause = {.tv_nsec = POLL_MS * VT_NS_PER_MS};
 	struct job_relay relay;
 	struct job_bar bar = {.shown = false};
 	enum exit_code code = job_relay_begin(job, &relay, host, words);
@@ -180,7 +179,7 @@ static enum exit_code watch_move(struct job *job, const char *host, const char *
 		return code;
 	job->changed = true;
 	for (bool reported = false; job_relay_follow(job, &relay, &bar);
-	     ppoll(NULL, 0, &pause, in_pauses)) {
+	     ppoll(NULL, 0, &relay.pause, in_pauses)) {
 		if (!interrupted) {
 			show_memory(job, host, &bar);
 			continue;

@@ -15,7 +15,8 @@
 #include "protocol/wire/errand.h"
 
 #define WORDS_BYTES_MAX 4096
-#define FOLLOW_MS 200
+#define FOLLOW_MIN_MS 20
+#define FOLLOW_MAX_MS 200
 
 bool job_is_relayed(void)
 {
@@ -50,7 +51,9 @@ enum exit_code job_relay_begin(struct job *job, struct job_relay *r, const char 
 	}
 	if (job_need_online(job, host) != EX_DONE || start_on(job, host, words) != EX_DONE)
 		return EX_FAILED;
-	*r = (struct job_relay){.host = host, .id = strtoull(job->output, NULL, 10)};
+	*r = (struct job_relay){.host = host,
+				.id = strtoull(job->output, NULL, 10),
+				.begun_ns = vt_boottime_ns()};
 	return EX_DONE;
 }
 
@@ -63,6 +66,10 @@ bool job_relay_follow(struct job *job, struct job_relay *r, struct job_bar *bar)
 	if (status != ERRAND_GOES_ON)
 		errand_group_leave(&r->group);
 	r->offset += strlen(job->output);
+	/* The end often follows a line. Otherwise the pause adds little to the time so far. */
+	uint64_t pause_ms = CLAMP((vt_boottime_ns() - r->begun_ns) / VT_NS_PER_MS / 16,
+				  FOLLOW_MIN_MS, FOLLOW_MAX_MS);
+	r->pause.tv_nsec = job->output[0] ? 0 : (long)(pause_ms * VT_NS_PER_MS);
 	if (bar && job->output[0])
 		job_bar_end(bar);
 	vt_replace_control_chars(job->output);
@@ -88,18 +95,14 @@ static void pass_interrupt_on(struct job *job, struct job_relay *r)
 static enum exit_code relay(struct job *job, const char *host, const char *const words[],
 			    const sigset_t *passed_on)
 {
-	const struct timespec pause = {.tv_nsec = FOLLOW_MS * VT_NS_PER_MS};
 	struct job_relay r;
 	if (job_relay_begin(job, &r, host, words) != EX_DONE)
 		return EX_FAILED;
 	job->changed = true;
-	for (;;) {
-		size_t before = r.offset;
-		if (!job_relay_follow(job, &r, NULL))
-			return r.code;
-		if (r.offset == before && sigtimedwait(passed_on, NULL, &pause) > 0)
+	while (job_relay_follow(job, &r, NULL))
+		if (sigtimedwait(passed_on, NULL, &r.pause) > 0)
 			pass_interrupt_on(job, &r);
-	}
+	return r.code;
 }
 
 enum exit_code job_relay(struct job *job, const char *host, const char *const words[])

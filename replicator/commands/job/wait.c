@@ -11,7 +11,7 @@
 #include <unistd.h>
 
 #include "base/text/shell.h"
-#include "commands/job/progress_line.h"
+#include "base/text/progress_line.h"
 #include "cluster/pacemaker/change.h"
 #include "commands/job/detached.h"
 
@@ -26,11 +26,9 @@
 #define LONG_MS 5000
 #define BLIND_MS 60000 /* for vmtwind or Pacemaker to come back */
 #define SLOW_MS (JOB_SLOW_POLLS * JOB_POLL_MS)
-/*
- * A pause is a multiple of the duration of the poll before it, so a busy Pacemaker is asked less.
- */
-#define PAUSE_FACTOR 4
-#define PAUSE_MIN_MS 250
+/* A pause is a multiple of the time of the last survey, so a busy Pacemaker is asked less. */
+#define PAUSE_FACTOR 3
+#define PAUSE_MIN_MS 200
 #define PAUSE_MAX_MS 5000
 #define SETBACKS_MAX 10
 #define BAR 20
@@ -100,7 +98,8 @@ struct course {
 	bool is_long;	 /* nothing has happened for LONG_MS */
 	char state[VT_HOST_NAME_MAX + 32];
 	struct vt_progress resync;
-	unsigned setbacks; /* how often a resync has restarted, or the VM has stopped */
+	unsigned setbacks;  /* how often a resync has restarted, or the VM has stopped */
+	uint64_t survey_ms; /* how long the last one took */
 	uint64_t change_ns, answer_ns, idle_ask_ns, no_stop_ns; /* when each last happened */
 };
 
@@ -229,7 +228,9 @@ static enum job_outcome poll_goal(struct job *job, struct job_waiting *w, struct
 	w->seen = NULL;
 	/* Another unit may be the reason for a long wait. */
 	c->is_long |= ms_since(change_ns) > LONG_MS;
+	uint64_t begun_ns = vt_boottime_ns();
 	int rc = job_survey(job, w->shared || c->is_long ? "" : w->unit, &w->fail);
+	c->survey_ms = ms_since(begun_ns);
 	if (rc != 0) {
 		uint64_t limit_ms = rc == PACEMAKER_LATE ? JOB_GUEST_MS : BLIND_MS;
 		return ms_since(c->answer_ns) < limit_ms ? JOB_PENDING : JOB_MISSED;
@@ -252,9 +253,8 @@ bool job_await(struct job *job, struct job_waiting *w)
 		outcome = judge(job, w, &c);
 	for (uint64_t pause_ms = 0; outcome == JOB_PENDING;) {
 		poll(NULL, 0, pause_ms < PAUSE_MAX_MS ? (int)pause_ms : PAUSE_MAX_MS);
-		uint64_t begun_ns = vt_boottime_ns();
 		outcome = poll_goal(job, w, &c);
-		pause_ms = PAUSE_MIN_MS + PAUSE_FACTOR * ms_since(begun_ns);
+		pause_ms = MAX(PAUSE_MIN_MS, PAUSE_FACTOR * c.survey_ms);
 	}
 	job_bar_end(&c.bar);
 	return outcome == JOB_REACHED;

@@ -38,7 +38,12 @@ static char *files_of(const struct birth *b)
 
 enum exit_code birth_check_usage(const char *name)
 {
-	if (vt_unit_name_ok(name) && !vt_unit_name_is_reserved(name) && !vt_running_is_copy(name))
+	if (vt_unit_name_is_reserved(name) || vt_running_is_copy(name))
+		return vt_error(EX_BAD_USAGE,
+				"'%s' can't be a unit's name, because vmtwin uses it for a fence "
+				"device or a copy of a VM; choose another",
+				name);
+	if (vt_unit_name_ok(name))
 		return EX_DONE;
 	return vt_error(EX_BAD_USAGE,
 			"'%s' can't be a unit's name (small letters, digits, '.', '_', '-')", name);

@@ -10,6 +10,7 @@ enum {
 	SCORE_SOLO = 500,
 	SCORE_INSYNC = 600,
 	SCORE_PRIMARY = 1000,
+	WRITER_BONUS = 10,
 };
 
 /*
@@ -71,7 +72,7 @@ static struct core_summary summarize_paired(const struct core_state *s, uint64_t
 {
 	const struct core_era *last = core_eralog_last(&s->d.log);
 	bool writer = last && last->writer == s->config.slot;
-	int writer_bonus = writer ? 10 : 0;
+	int writer_bonus = writer ? WRITER_BONUS : 0;
 	bool waits = core_waits_for_operator(s);
 	if (s->flawed)
 		return (struct core_summary){
@@ -174,5 +175,7 @@ struct core_summary core_summarize(const struct core_state *s, uint64_t now_ns)
 		v.score = SCORE_PRIMARY;
 	else if (v.score == SCORE_PRIMARY && s->move.unannounced && !s->move.from_here)
 		v.score = moves ? SCORE_INSYNC : CORE_SCORE_ARRIVED;
+	else if (moves && v.score == SCORE_INSYNC + WRITER_BONUS) /* it is about to be promoted */
+		v.score = SCORE_INSYNC;
 	return v;
 }

@@ -7,6 +7,7 @@
 #include <stdint.h>
 #include <sys/types.h>
 
+#include "base/conf/unitconf.h"
 #include "base/log.h"
 
 #define TREE_FILES_MAX 200000 /* entries of one VM's directory; more: it is no VM's directory */
@@ -48,5 +49,7 @@ int tree_check_unused(const struct tree *tree, const char *dir, struct vt_fail *
  * if none has or nothing is mounted, -EBUSY with the process in fail, or another negative errno.
  */
 int tree_check_unused_by_others(const char *mount, const char *domain, struct vt_fail *fail);
+/* Does the same for up to VT_UNITS_MAX units, in the time of one. found[i].code is the result. */
+void tree_find_other_users(const struct vt_unitconf *units, unsigned count, struct vt_fail *found);
 
 #endif

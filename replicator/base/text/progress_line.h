@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* A line of progress on a terminal, which is drawn again and again in the same place. */
-#ifndef VMTWIN_COMMANDS_JOB_PROGRESS_LINE_H
-#define VMTWIN_COMMANDS_JOB_PROGRESS_LINE_H
+#ifndef VMTWIN_BASE_TEXT_PROGRESS_LINE_H
+#define VMTWIN_BASE_TEXT_PROGRESS_LINE_H
 
 #include <stdbool.h>
 #include <stdio.h>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-#include "commands/job/progress_line.h"
+#include "base/text/progress_line.h"
 
 #include <stdarg.h>
 
