@@ -10,6 +10,8 @@
 . "$test_home/lib/live.sh"
 # shellcheck source=SCRIPTDIR/lib/cost.sh
 . "$test_home/lib/cost.sh"
+# shellcheck source=SCRIPTDIR/lib/many.sh
+. "$test_home/lib/many.sh"
 # shellcheck source=SCRIPTDIR/../alerts/targets.sh
 . "$repo/tests/alerts/targets.sh"
 
@@ -21,23 +23,6 @@ readonly limit_s=$((240 + 30 * vms))
 
 # ---- the VMs -----------------------------------------------------------------------------------------------------
 
-template_made() {
-	as --32 -o "$world/idle.o" "$test_home/idle.s" && objcopy -O binary -j .text "$world/idle.o" "$world/idle.raw" &&
-		truncate -s 1M "$world/idle.raw" && cat >"$world/idle.xml" <<-END
-			<domain type='qemu'>
-			  <name>NAME</name><memory unit='MiB'>16</memory>
-			  <os><type arch='x86_64' machine='pc'>hvm</type></os>
-			  <devices>
-			    <emulator>$VT_EMULATOR</emulator>
-			    <disk type='file'><driver name='qemu' type='raw' cache='none'/><source file='/srv/NAME/NAME.raw'/><target dev='vda'/></disk>
-			    <serial type='file'><source path='/run/world/console/NAME.log' append='on'><seclabel model='dac' relabel='no'/></source></serial>
-			    <controller type='usb' model='none'/><memballoon model='none'/>
-			  </devices>
-			</domain>
-		END
-}
-for_vms() { on "$1" bash -ec "for i in {$2..$vms}; do vm=app\$i; $3; done"; } # HOST FIRST COMMANDS
-readonly put_disk='mkdir /srv/$vm; cp /run/world/idle.raw /srv/$vm/$vm.raw' print_xml='sed s/NAME/$vm/g /run/world/idle.xml'
 defined() { for_vms "$from" "$1" "$put_disk; $print_xml | virsh -q define /dev/stdin"; } # FIRST
 
 job() { on "$1" timeout $limit_s vmtwin "${@:2}" </dev/null; } # HOST WORD...
@@ -103,10 +88,7 @@ alerts_arrive() {
 # ---- phases ------------------------------------------------------------------------------------------------------
 
 phase_create() {
-	local create='vmtwin create $vm --directory /srv/$vm --hosts host1,host2 --good-host host1 --port $((7800 + i))'
-	need "units on host1" for_vms host1 1 "$put_disk; $print_xml >/srv/\$vm/\$vm.xml; $create"
-	need "units on host2" for_vms host2 1 "$create"
-	need "they are in the cluster" on host1 bash -c "vmtwin-config apply app{1..$vms}"
+	need "$vms units are in the cluster" units_made 1
 	measured "their first start" wait_for $limit_s have_booted "$vms"
 }
 

@@ -8,7 +8,7 @@ readonly fio_figures='.jobs[0] | select(.error == 0) | (if .read.total_ios > 0 t
 	| def us($p): (($io.lat_ns.percentile[$p] // 0) + (.sync.lat_ns.percentile[$p] // 0)) / 1000;
 	"\(($io.iops * 10 | round) / 10) \($io.bw) \(us("50.000000")) \(us("99.000000"))"'
 
-readonly fio_options=(--time_based --runtime="$seconds" --randrepeat=0 --lat_percentiles=1 --clat_percentiles=0
+readonly fio_options=(--time_based --randrepeat=0 --lat_percentiles=1 --clat_percentiles=0
 	--percentile_list=50:99 --output-format=json)
 
 fio_on() { # HOST FILE-OPTION DEPTH OPTION...
@@ -16,7 +16,7 @@ fio_on() { # HOST FILE-OPTION DEPTH OPTION...
 	shift 3
 	[[ $target = --uri=* ]] && engine=--ioengine=nbd
 	on "$host" timeout -k 5 $((seconds + 30)) fio --name=b "$engine" "$target" --size="${file_mib}m" --direct=1 --iodepth="$depth" \
-		"${fio_options[@]}" "$@" 2>>"$out/errors.log" | sed -n '/^{/,$p' | jq -er "$fio_figures" 2>>"$out/errors.log"
+		--runtime="$seconds" "${fio_options[@]}" "$@" 2>>"$out/errors.log" | sed -n '/^{/,$p' | jq -er "$fio_figures" 2>>"$out/errors.log"
 }
 
 # The slower of the two counts: a mirror is as fast as its slower side.
@@ -65,6 +65,19 @@ fio_jobs() { # KIND COUNT OPTION...
 	fi
 }
 
+# The same in one VM: QEMU's block layer lets one flush run at a time, and each stands for all that have waited for it.
+fio_jobs_in_qemu() { # KIND COUNT IO OPTION...
+	local image=$images/$1/disk.raw socket=/run/jobs.nbd server code
+	[ "$1" != raw ] || image=$file
+	on host1 qemu-nbd --fork --pid-file=$socket.pid --socket=$socket --persistent --shared=0 -f raw --cache=none --aio="$3" "$image" || return
+	server=$(on host1 cat $socket.pid)
+	fio_on host1 "--uri=nbd+unix:///?socket=$socket" 1 --numjobs="$2" --group_reporting --size="${small_mib}m" \
+		--offset_increment="${small_mib}m" "${@:4}"
+	code=$?
+	on host1 bash -c 'kill "$1" && tail -s 0.1 --pid="$1" -f /dev/null' - "$server"
+	return $code
+}
+
 fio_with() { # KIND DEPTH OPTION...
 	local kind=$1
 	shift
@@ -100,6 +113,7 @@ carry_out() { # KIND DEPTH WORD...
 	pgbench) pgbench_on "$1" "$2" ;;
 	image) image_writes "$1" "$2" "${@:4}" ;;
 	jobs) figures=$(fio_jobs "$1" "$2" "${@:4}") && echo "$figures $seconds" ;;
+	qemu-jobs) figures=$(fio_jobs_in_qemu "$1" "$2" "${@:4}") && echo "$figures $seconds" ;;
 	*) figures=$(fio_with "$@") && echo "$figures $seconds" ;;
 	esac
 }
