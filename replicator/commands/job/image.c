@@ -11,9 +11,8 @@
 /* ext4 holds no file of 16 TiB, and the other host may have ext4 although this one has not. */
 #define PREALLOCATED_MAX (UINT64_C(15) << 40)
 #define LENGTH_KEY "\"length\": "
-* /
 
-    const char *image_preallocation(const char *format, uint64_t file_bytes)
+const char *image_preallocation(const char *format, uint64_t file_bytes)
 {
 	return strcmp(format, "qcow2") == 0 && file_bytes <= PREALLOCATED_MAX ? "metadata" : "off";
 }

@@ -59,6 +59,21 @@ static void the_scores_change_when_it_is_over(void **)
 	assert_int_equal(look(1).score, before[0]);
 }
 
+/* Each change of a score makes the cluster manager plan anew. */
+static void the_destinations_score_does_not_flicker(void **)
+{
+	int before = look(1).score;
+	begin();
+	closes(0, SIM_VM_PAUSED);
+	w.host[1].vm = SIM_VM_OPENING;
+	world_event_type(&w, 1, CORE_EVENT_OPEN);
+	for (int ms = 0; ms < 500; ms++) {
+		settle(1);
+		assert_int_equal(look(1).score, before);
+	}
+	assert_int_equal(w.host[1].vm, SIM_VM_RUNS);
+}
+
 static void the_way_back_is_open_until_the_guest_writes(void **)
 {
 	hand_over();
@@ -170,6 +185,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 	    STORY(the_scores_change_when_it_is_over),
+	    STORY(the_destinations_score_does_not_flicker),
 	    STORY(the_way_back_is_open_until_the_guest_writes),
 	    STORY(an_open_fails_at_its_deadline_and_is_forgotten),
 	    STORY(it_ends_when_its_agent_is_silent),
