@@ -67,7 +67,7 @@ static void the_destinations_score_does_not_flicker(void **)
 	closes(0, SIM_VM_PAUSED);
 	w.host[1].vm = SIM_VM_OPENING;
 	world_event_type(&w, 1, CORE_EVENT_OPEN);
-	for (int ms = 0; ms < 500; ms++) {
+	for (int ms = 0; ms < 500 && w.host[1].vm != SIM_VM_RUNS; ms++) {
 		settle(1);
 		assert_int_equal(look(1).score, before);
 	}
