@@ -23,8 +23,8 @@ readonly base=${VT_BASE:-$(short_or_long 'mib=16 gib=1 snapshots=1 backups=2 uni
 readonly rounds=${VT_ROUNDS-$(short_or_long '' 'mib=1000 gib=200 snapshots=7 backups=20 units=25')}
 readonly all_parts='birth disk looking changes snapshots backups hosts off' parts=${VT_PARTS:-}
 readonly outside=/srv/large.qcow2 rows=$build/bench/jobs.txt
-# These need systemd, a failure or a person, or are single steps of protect and unprotect.
-readonly not_timed='setup update alert screen lost force-primary force-start adopt create seed release destroy'
+# These need systemd, a failure, a screen or a person, or are single steps of protect and unprotect.
+readonly not_timed='setup update alert screen drill-picture lost force-primary force-start adopt create seed release destroy'
 vms=0
 
 # ---- one measurement ---------------------------------------------------------------------------------------------
@@ -141,7 +141,6 @@ part_backups() {
 	cost "backup --check" backup --check
 	at=host2 cost view view vm1 -- true
 	codes=05 cost drill drill vm1 --timeout 10s
-	add_row drill-picture eval 'job host2 drill-picture vm1 >"$world/drill.png"'
 	cost "restore --as" restore vm1 --as restored --yes
 	need "that VM is deleted" job host1 delete restored --yes
 	cost restore restore vm1 --yes
