@@ -42,10 +42,11 @@ struct store_inode {
 	uint64_t lookups; /* held by the kernel's FUSE client */
 	/* In a live move QEMU has opened the file for reading; its open for writing has to wait. */
 	bool reopens;
-	bool is_disk;  /* it is open, and its last write had O_DIRECT */
+	bool is_disk;  /* its last write had O_DIRECT */
 	bool is_qcow2; /* by its first bytes, when they were last read or written */
 	/* One is being made, or a host's file system cannot make one: see fuse/reserve.c. */
 	bool gets_no_reserve;
+	bool zeroing_refused; /* QEMU will ask for plain space next */
 	uint32_t opens;	  /* open by the FUSE client */
 	uint32_t qemus;	  /* of those, by QEMU for writing */
 	uint32_t refs;	  /* held by operations, which may be using its data descriptors */

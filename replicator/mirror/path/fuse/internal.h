@@ -140,7 +140,7 @@ bool front_xattr_refused(fuse_req_t req, const char *name);
 /* Submits a guest's write, after making a reserve if its image needs one. It may shorten op. */
 void front_submit_write(struct path_op *op);
 /* Returns true if req is QEMU's fallocate for new clusters, which would hold up all writes. */
-bool front_refuses_fallocate(fuse_req_t req, const struct store_inode *inode, int mode);
+bool front_refuses_fallocate(fuse_req_t req, struct store_inode *inode, int mode);
 /* Records the result (0 or a positive errno) of op, which has lengthened a file for a reserve. */
 void front_reserve_made(const struct path_op *op, int error);
 /*

@@ -199,7 +199,7 @@ static void ll_release(fuse_req_t req, fuse_ino_t ino, struct fuse_file_info *fi
 		inode->qemus -= fi->fh % FH_KINDS == FH_QEMU;
 	bool notes = must_note_close(path, inode, fi->fh);
 	if (inode->opens == 0) {
-		inode->reopens = inode->is_disk = false;
+		inode->reopens = inode->zeroing_refused = false;
 		stream_note_times(path, inode);
 		store_release_data(inode);
 	}

@@ -45,11 +45,17 @@ static bool is_longer_than(struct store_inode *inode, uint64_t bytes)
 
 /* ---- padding instead of fallocate ------------------------------------------------------------ */
 
-/* QEMU tries a range of zeroes, then plain space, and after a refusal of both never again. */
-bool front_refuses_fallocate(fuse_req_t req, const struct store_inode *inode, int mode)
+/*
+ * QEMU tries a range of zeroes, then plain space, and after a refusal of both never again. Space
+ * that it asks for at another time is a preallocation, which glibc would emulate byte by byte.
+ */
+bool front_refuses_fallocate(fuse_req_t req, struct store_inode *inode, int mode)
 {
-	return (mode == FALLOC_FL_ZERO_RANGE || mode == 0) && inode->is_qcow2 && inode->is_disk &&
-	       front_comes_from(req, "qemu-");
+	bool refuses = (mode == FALLOC_FL_ZERO_RANGE || (mode == 0 && inode->zeroing_refused)) &&
+		       inode->is_qcow2 && inode->is_disk && front_comes_from(req, "qemu-");
+	if (refuses)
+		inode->zeroing_refused = mode != 0;
+	return refuses;
 }
 
 static bool is_zero(const uint8_t *block)

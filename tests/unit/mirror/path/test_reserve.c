@@ -244,15 +244,13 @@ static void one_reserve_is_made_at_a_time(void **)
 
 static void only_qemus_fallocate_for_new_clusters_is_refused(void **)
 {
-	assert_true(is_refused(FALLOC_FL_ZERO_RANGE) && is_refused(0));
+	assert_true(is_refused(FALLOC_FL_ZERO_RANGE));
 	assert_false(is_refused(FALLOC_FL_PUNCH_HOLE | FALLOC_FL_KEEP_SIZE));
+	assert_true(is_refused(0));
+	assert_false(is_refused(0)); /* as for preallocation=falloc */
 	asker = "fallocate";
-	assert_false(is_refused(0));
-	asker = "qemu-img"; /* as for preallocation=falloc */
-	direct.flags = 0;
-	writes(1, "x");
-	direct.flags = O_DIRECT;
-	assert_false(is_refused(0));
+	assert_false(is_refused(FALLOC_FL_ZERO_RANGE));
+	asker = "qemu-img";
 	writes(0, "conectix");
 	assert_false(is_refused(FALLOC_FL_ZERO_RANGE));
 }
