@@ -48,7 +48,7 @@ add_row() { # ROW COMMAND...: the command may leave kib and pauses
 }
 cost() { add_row "$1" type_timed "${codes:-0}" "${@:2}"; } # ROW WORD...
 
-all_green() { ! quiet_on host1 vmtwin status --json | jq -e '.units[].hosts[] | select(.colour != "green")' >/dev/null; }
+all_green() { quiet_on host1 vmtwin status --json | json_says '[.units[].hosts[].colour] | unique == ["green"]'; }
 # What a job has set going is not the next one's.
 comes_to_rest() { need "the site is at rest" eval 'wait_for 900 all_green && on host1 timeout 300 crm_resource --wait'; }
 

@@ -131,6 +131,7 @@ static inline struct path_op *guest(uint8_t frame)
 	op->frame = frame;
 	op->start = start;
 	front_request_of(op)->reply = frame == FRAME_FLUSH ? REPLY_ERR : REPLY_WRITE;
+	front_request_of(op)->size = SIZE;
 	return op;
 }
 
@@ -142,7 +143,7 @@ static inline void write_to(bool disk, unsigned block, uint8_t fill)
 	memset(op->buf->mem, fill, SIZE);
 	op->payload = op->buf->mem;
 	op->offset = (uint64_t)block * SIZE;
-	op->length = front_request_of(op)->size = SIZE;
+	op->length = SIZE;
 	op->of_disk = disk;
 	path_guest_submit(op);
 }

@@ -278,6 +278,7 @@ static void compared_when_all_is_written(void **)
 	op->length = GRAIN;
 	op->frame = FRAME_WRITE;
 	front_request_of(op)->reply = REPLY_WRITE;
+	front_request_of(op)->size = GRAIN;
 	op->start = slow_start;
 	asked++;
 	path_guest_submit(op);
