@@ -25,7 +25,7 @@ readonly all_parts='birth disk looking changes snapshots backups hosts off' part
 readonly outside=/srv/large.qcow2 rows=$build/bench/jobs.txt
 # These need systemd, a failure, a screen or a person, or are single steps of protect and unprotect.
 readonly not_timed='setup update alert screen drill-picture lost force-primary force-start adopt create seed release destroy'
-vms=0
+vms=0 memory_mib=32
 
 # ---- one measurement ---------------------------------------------------------------------------------------------
 
@@ -117,7 +117,7 @@ part_looking() {
 
 part_changes() {
 	cost set set vm1 "restarts=$((RANDOM % 50 + 2))"
-	cost "set memory=" set vm1 "memory=$((RANDOM % 16 + 33))M"
+	cost "set memory=" set vm1 "memory=$((++memory_mib))M"
 	cost edit edit vm1 -- --edit --metadata "description=$RANDOM"
 	cost mode mode vm1 sync
 	cost tune-disks tune-disks vm1
