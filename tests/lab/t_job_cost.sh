@@ -109,7 +109,7 @@ part_looking() {
 	cost settings settings
 	cost leftovers leftovers
 	cost on on host2 explain vm1
-	codes=01 cost check check
+	at=host2 codes=01 cost check check
 	cost verify verify vm1
 	cost support support vm1 --output "/srv/support-$round.tar.gz"
 	add_row "the console's first page" console_shows_all

@@ -12,6 +12,7 @@
 
 #include "base/os/child.h"
 #include "base/os/pidfd.h"
+#include "base/os/progress_line.h"
 #include "backup/drill/internal.h"
 #include "backup/drill/rules.h"
 
@@ -60,8 +61,14 @@ static void supervise(struct drill *d, pid_t child)
 	uint64_t end_ns = vt_boottime_in_ms(limit_s * 1000);
 	struct pollfd p[] = {{.fd = vt_pidfd_open(child), .events = POLLIN},
 			     {.fd = d->end_fd, .events = POLLIN}};
-	while (check_may_continue(d, end_ns) == 0 && poll(p, 2, POLL_MS) <= 0)
-		;
+	uint64_t booting_ns = vt_boottime_ns();
+	bool shown = false;
+	while (check_may_continue(d, end_ns) == 0 && poll(p, 2, POLL_MS) <= 0) {
+		if (d->keep || drill_qemu(d->unit) <= 0) /* the child may still print */
+			booting_ns = vt_boottime_ns();
+		progress_line_wait(stdout, &shown, booting_ns);
+	}
+	progress_line_clear(stdout, &shown);
 	if (p[1].revents)
 		vt_fail(&d->end, -ESTALE, "the program that serves its files has ended");
 	vt_child_kill(child, POLL_MS);

@@ -94,6 +94,7 @@ static enum exit_code relay(struct job *job, const char *host, const struct vt_c
 		return EX_FAILED;
 	catch_signals(on_signal);
 	for (; job_relay_follow(job, &drill, NULL); poll(NULL, 0, FOLLOW_MS)) {
+		job_relay_show_wait(&drill);
 		if (interrupted == 1) {
 			interrupted = 2;
 			catch_signals(SIG_DFL);

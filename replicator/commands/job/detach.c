@@ -9,7 +9,7 @@
 
 #include "base/job/run.h"
 #include "base/os/pidfd.h"
-#include "base/text/progress_line.h"
+#include "base/os/progress_line.h"
 
 #define FOLLOW_MS 50
 
@@ -18,7 +18,8 @@ struct following {
 	struct vt_job_files files;
 	off_t offset[VT_RUN_STATE];
 	bool has_bar;
-	pid_t pid; /* the job, if it is this process's child; else 0 */
+	uint64_t line_ns; /* when the job has last shown something; 0 while it asks a question */
+	pid_t pid;	  /* the job, if it is this process's child; else 0 */
 	int status;
 };
 
@@ -29,6 +30,7 @@ static void copy_new(struct following *f, int file, FILE *to)
 		progress_line_clear(stdout, &f->has_bar);
 		fwrite(bytes, 1, (size_t)n, to);
 		f->offset[file] += n;
+		f->line_ns = bytes[n - 1] == '\n' ? vt_boottime_ns() : 0;
 	}
 	fflush(to);
 }
@@ -37,10 +39,12 @@ static void show(struct following *f, const char *progress)
 {
 	copy_new(f, VT_RUN_OUTPUT, stdout);
 	copy_new(f, VT_RUN_ERRORS, stderr);
-	if (progress[0] && isatty(STDOUT_FILENO) == 1)
+	if (progress[0] && isatty(STDOUT_FILENO) == 1) {
 		progress_line_draw(stdout, &f->has_bar, "%s", progress);
-	else
-		progress_line_clear(stdout, &f->has_bar);
+		f->line_ns = vt_boottime_ns();
+	} else if (f->line_ns) {
+		progress_line_wait(stdout, &f->has_bar, f->line_ns);
+	}
 }
 
 static volatile sig_atomic_t interrupted;
@@ -58,6 +62,7 @@ static void interrupt(struct following *f, const struct vt_job_run *run)
 		return;
 	}
 	show(f, "");
+	progress_line_clear(stdout, &f->has_bar);
 	job_end_by_interrupt(VT_WORD("the job goes on; to follow it again, run `%s`",
 				     VT_SHELL("vmtwin", "follow", f->unit[0] ? f->unit : NULL)));
 }
@@ -70,6 +75,7 @@ static struct vt_job_run follow_to_end(struct following *f)
 		child.fd = vt_pidfd_open(f->pid);
 	sighandler_t before = signal(SIGINT, on_interrupt);
 	struct vt_job_run run;
+	f->line_ns = vt_boottime_ns();
 	for (bool runs = true; runs;) {
 		runs = !f->pid || waitpid(f->pid, &f->status, WNOHANG) == 0;
 		run = vt_job_run_read(&f->files);
@@ -80,6 +86,7 @@ static struct vt_job_run follow_to_end(struct following *f)
 		if (runs)
 			poll(&child, 1, FOLLOW_MS);
 	}
+	progress_line_clear(stdout, &f->has_bar);
 	signal(SIGINT, before);
 	if (child.fd >= 0)
 		close(child.fd);

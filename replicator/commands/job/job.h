@@ -312,7 +312,8 @@ struct job_relay {
 	const char *host;
 	uint64_t id;
 	size_t offset;
-	uint64_t begun_ns;
+	uint64_t begun_ns, quiet_ns; /* the second: since when it has printed nothing */
+	bool shows_wait;
 	struct timespec pause; /* before the next job_relay_follow() */
 	enum exit_code code;   /* once job_relay_follow() has returned false */
 };
@@ -328,6 +329,8 @@ enum exit_code job_relay_begin(struct job *job, struct job_relay *r, const char 
  * exit code, or EX_FAILED if the host does not answer.
  */
 bool job_relay_follow(struct job *job, struct job_relay *r, struct job_bar *bar);
+/* Shows on a terminal that the command still runs, if it has been quiet for long. */
+void job_relay_show_wait(struct job_relay *r);
 
 /* ---- live.c ---- */
 

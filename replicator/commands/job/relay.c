@@ -11,6 +11,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/os/progress_line.h"
 #include "commands/job/job.h"
 #include "protocol/wire/errand.h"
 
@@ -54,6 +55,7 @@ enum exit_code job_relay_begin(struct job *job, struct job_relay *r, const char 
 	*r = (struct job_relay){.host = host,
 				.id = strtoull(job->output, NULL, 10),
 				.begun_ns = vt_boottime_ns()};
+	r->quiet_ns = r->begun_ns;
 	return EX_DONE;
 }
 
@@ -70,6 +72,10 @@ bool job_relay_follow(struct job *job, struct job_relay *r, struct job_bar *bar)
 	uint64_t pause_ms = CLAMP((vt_boottime_ns() - r->begun_ns) / VT_NS_PER_MS / 16,
 				  FOLLOW_MIN_MS, FOLLOW_MAX_MS);
 	r->pause.tv_nsec = job->output[0] ? 0 : (long)(pause_ms * VT_NS_PER_MS);
+	if (job->output[0] || status != ERRAND_GOES_ON) {
+		r->quiet_ns = vt_boottime_ns();
+		progress_line_clear(stdout, &r->shows_wait);
+	}
 	if (bar && job->output[0])
 		job_bar_end(bar);
 	vt_replace_control_chars(job->output);
@@ -81,12 +87,18 @@ bool job_relay_follow(struct job *job, struct job_relay *r, struct job_bar *bar)
 	return false;
 }
 
+void job_relay_show_wait(struct job_relay *r)
+{
+	progress_line_wait(stdout, &r->shows_wait, r->quiet_ns);
+}
+
 /* Release 0.5.0 does not know this errand. */
 static void pass_interrupt_on(struct job *job, struct job_relay *r)
 {
 	const struct errand *errand =
 	    ERRAND(r->host, "interrupt", "", .text = VT_WORD("%" PRIu64, r->id),
 		   .group = &r->group);
+	progress_line_clear(stdout, &r->shows_wait);
 	if (errand_ask_into(errand, job->output, JOB_OUTPUT_MAX) != 0)
 		job_end_by_interrupt("the job goes on on the other host; see `vmtwin status`");
 }
@@ -99,9 +111,11 @@ static enum exit_code relay(struct job *job, const char *host, const char *const
 	if (job_relay_begin(job, &r, host, words) != EX_DONE)
 		return EX_FAILED;
 	job->changed = true;
-	while (job_relay_follow(job, &r, NULL))
+	while (job_relay_follow(job, &r, NULL)) {
+		job_relay_show_wait(&r);
 		if (sigtimedwait(passed_on, NULL, &r.pause) > 0)
 			pass_interrupt_on(job, &r);
+	}
 	return r.code;
 }
 
