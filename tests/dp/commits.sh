@@ -54,6 +54,7 @@ neighbour_flushes() { perl -ne 'print pack "QQ", 1, 1e9 * (split)[0]' /proc/upti
 is_paced() { ss -Htni state established | grep -q 'pacing_rate [0-9]*bps/'; }
 # Of the connection that sends the most, in ms.
 round_trip_is() { test "$(ss -Htni state established | grep -o ' rtt:[0-9]*\|bytes_sent:[0-9]*' | cut -d: -f2 | paste - - | sort -nk2 | awk 'END { print $1 }')" "$@"; }
+fills_the_queue() { round_trip_is -gt 15 && ! is_paced; }
 has_yielded() { is_paced && round_trip_is -lt 8; }
 bulk_gives_way() {
 	local IMAGE_MIB=32 FILL=full_image n load
@@ -65,9 +66,9 @@ bulk_gives_way() {
 	link_at 200
 	fio --name=g --filename="$(mounted a)/disk" --rw=write --bs=1m --ioengine=libaio --iodepth=8 --direct=1 --time_based --runtime=200 >/dev/null &
 	load=$!
-	wait_for 60 round_trip_is -gt 15 && ! is_paced || fail "bulk alone is held back"
+	wait_for 60 fills_the_queue || fail "bulk alone is held back"
 	wait_for 60 neighbour_flushes has_yielded || fail "it does not give way"
-	wait_for 60 round_trip_is -gt 15 && wait_for 60 not is_paced || fail "it gives way for ever"
+	wait_for 60 fills_the_queue || fail "it gives way for ever"
 	kill $load
 	wait $load
 	same_data

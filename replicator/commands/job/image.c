@@ -58,7 +58,9 @@ bool image_has_no_data(const char *path)
 uint64_t image_stored_bytes(const char *path)
 {
 	struct map map;
-	return read_map(path, &map) ? map.stored_bytes : 0;
+	if (!read_map(path, &map))
+		return 0;
+	return map.stored_bytes;
 }
 
 /* ---- writing one ----------------------------------------------------------------------------- */
@@ -73,7 +75,9 @@ struct watch {
 static uint64_t space_of(const char *path)
 {
 	struct stat st;
-	return stat(path, &st) == 0 ? (uint64_t)st.st_blocks * 512 : 0;
+	if (stat(path, &st) != 0)
+		return 0;
+	return (uint64_t)st.st_blocks * 512;
 }
 
 static void show_progress(struct watch *w)

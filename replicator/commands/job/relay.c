@@ -69,8 +69,8 @@ bool job_relay_follow(struct job *job, struct job_relay *r, struct job_bar *bar)
 		errand_group_leave(&r->group);
 	r->offset += strlen(job->output);
 	/* The end often follows a line. Otherwise the pause adds little to the time so far. */
-	uint64_t pause_ms = CLAMP((vt_boottime_ns() - r->begun_ns) / VT_NS_PER_MS / 16,
-				  FOLLOW_MIN_MS, FOLLOW_MAX_MS);
+	uint64_t pause_ms = (vt_boottime_ns() - r->begun_ns) / VT_NS_PER_MS / 16;
+	pause_ms = MIN(pause_ms + FOLLOW_MIN_MS, FOLLOW_MAX_MS);
 	r->pause.tv_nsec = job->output[0] ? 0 : (long)(pause_ms * VT_NS_PER_MS);
 	if (job->output[0] || status != ERRAND_GOES_ON) {
 		r->quiet_ns = vt_boottime_ns();

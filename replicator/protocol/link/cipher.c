@@ -40,7 +40,7 @@ bool tls_cipher_has_key(const struct tls_cipher *c)
 /* Both ciphers put out each byte at once. If `to` is NULL, the bytes are only authenticated. */
 static bool feed(const struct tls_cipher *c, uint8_t *to, const uint8_t *from, size_t length)
 {
-	return EVP_CipherUpdate(c->context, to, &(int){}, from, (int)length);
+	return EVP_CipherUpdate(c->context, to, &(int){0}, from, (int)length);
 }
 
 static bool begin_record(const struct tls_cipher *c, bool encrypts, const uint8_t nonce[TLS_NONCE],
@@ -56,7 +56,7 @@ int tls_cipher_seal(const struct tls_cipher *c, const uint8_t nonce[TLS_NONCE], 
 	uint8_t *body = record + TLS_HEAD, *tag = body + length + 1;
 	bool sealed = begin_record(c, true, nonce, record) && feed(c, body, data, length) &&
 		      feed(c, body + length, &last, 1) &&
-		      EVP_CipherFinal_ex(c->context, tag, &(int){}) &&
+		      EVP_CipherFinal_ex(c->context, tag, &(int){0}) &&
 		      EVP_CIPHER_CTX_ctrl(c->context, EVP_CTRL_AEAD_GET_TAG, TLS_TAG, tag) > 0;
 	return sealed ? 0 : GNUTLS_E_ENCRYPTION_FAILED;
 }
@@ -68,5 +68,5 @@ bool tls_cipher_open(const struct tls_cipher *c, const uint8_t nonce[TLS_NONCE],
 	void *tag = (void *)(body + length);
 	return begin_record(c, false, nonce, record) && feed(c, to, body, length) &&
 	       EVP_CIPHER_CTX_ctrl(c->context, EVP_CTRL_AEAD_SET_TAG, TLS_TAG, tag) > 0 &&
-	       EVP_CipherFinal_ex(c->context, to + length, &(int){}) > 0;
+	       EVP_CipherFinal_ex(c->context, to + length, &(int){0}) > 0;
 }
