@@ -278,7 +278,8 @@ revert or restore that has begun to replace files.
 *add-disk* _UNIT_ _SIZE_
 	Gives the VM an empty qcow2 image in the unit's directory, on the bus of its first disk. _SIZE_ is a number with M, G
 	or T (powers of 1024), such as 100G or 1.5T. It must be a whole number of MiB, and at most 64T. Up to 15T, the image gets all of its tables
-	at once, as from virt-install; they take 160 KiB for each GiB. The images of *import-disk*, *new* and *clone* get them too.
+	at once, as from virt-install; they take 160 KiB for each GiB. The images of *new* and *clone* get them too, and so do those of
+	*import-disk*, unless a running QEMU copies an image that lacks them.
 	If the disk cannot be plugged in, it is only added to the definition, and the command says so.
 	If the command has already added a disk of this size, and the guest has not written to it yet, no second disk is added. So it is
 	safe to repeat an interrupted command. It warns of each host that has less free space than _SIZE_.

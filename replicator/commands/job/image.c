@@ -40,10 +40,14 @@ static bool read_map(const char *path, struct map *map)
 	*map = (struct map){};
 	for (rewind(lines); fgets(line, sizeof line, lines);) {
 		const char *length = strstr(line, LENGTH_KEY);
-		if (length && strstr(line, "\"data\": true"))
-			map->stored_bytes += strtoull(length + strlen(LENGTH_KEY), NULL, 10);
-		map->has_own_data |=
-		    strstr(line, "\"depth\": 0,") && strstr(line, "\"zero\": false");
+		if (!length)
+			continue;
+		uint64_t bytes = strtoull(length + strlen(LENGTH_KEY), NULL, 10);
+		if (strstr(line, "\"data\": true"))
+			map->stored_bytes += bytes;
+		/* An image whose creation was cut off has one extent without a length. */
+		if (bytes > 0 && strstr(line, "\"depth\": 0,") && strstr(line, "\"zero\": false"))
+			map->has_own_data = true;
 	}
 	fclose(lines);
 	return whole;

@@ -152,14 +152,14 @@ void front_reserve_made(const struct path_op *op, int error)
 
 void front_submit_write(struct path_op *op)
 {
+	if (op->inode->is_qcow2 && copies_a_hole(op)) {
+		front_answer(op, 0);
+		path_op_free(op);
+		return;
+	}
 	if (op->inode->is_qcow2 && op->of_disk) {
 		if (needs_reserve(op) && make_reserve_before(op))
 			return;
-		if (copies_a_hole(op)) {
-			front_answer(op, 0);
-			path_op_free(op);
-			return;
-		}
 		drop_padding(op);
 	}
 	path_guest_submit(op);

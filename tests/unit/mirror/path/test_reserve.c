@@ -217,7 +217,10 @@ static void a_copy_keeps_its_holes(void **)
 	reaches_the_end();
 	assert_int_equal(setxattr(name_of(&a, "image"), VT_COPY_ATTRIBUTE, "", 0, 0), 0);
 	writes(END + 1, "");
-	assert_int_equal(succeeded, 2);
+	direct.flags = 0; /* as with libvirt's default cache */
+	writes(END + 2, "");
+	direct.flags = O_DIRECT;
+	assert_int_equal(succeeded, 3);
 	assert_int_equal(written_of(END - 1, ""), GRAIN);
 	assert_int_equal(written_of(END + 1, "y"), BLOCK);
 }
