@@ -140,7 +140,8 @@ static enum exit_code plan(const struct birth_disks *d, struct copy *c)
 		return EX_DONE;
 	}
 	/* A cloud image is compressed, so its blocks say too little. */
-	const char *cluster = VT_WORD("cluster_size=%" PRIu64, c->cluster ? c->cluster : 65536);
+	const char *cluster =
+	    VT_WORD("cluster_size=%" PRIu64, c->cluster ? c->cluster : IMAGE_CLUSTER);
 	if (job_read(job, COPY_MS,
 		     ARGV(QEMU_IMG, "measure", "-O", "qcow2", "-o", cluster, c->chain)) != 0 ||
 	    sscanf(job->output, "required size: %" SCNu64, &c->bytes) != 1)
@@ -164,7 +165,7 @@ static enum exit_code make_image(struct job *job, const struct copy *c, const ch
 	if (c->disk->encrypted)
 		return image_write(job, to, c->bytes, ARGV(CP, c->top, to));
 	g_autoptr(GString) options = g_string_new("preallocation=");
-	g_string_append(options, image_preallocation(c->format, c->top_size));
+	g_string_append(options, image_preallocation(c->format, c->cluster, c->top_size));
 	if (c->cluster)
 		g_string_append_printf(options, ",cluster_size=%" PRIu64, c->cluster);
 	return image_write(job, to, c->bytes,

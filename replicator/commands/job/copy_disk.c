@@ -10,12 +10,12 @@
 #include <sys/xattr.h>
 #include <unistd.h>
 
-#include "base/os/space.h"
 #include "base/text/shell.h"
 #include "base/text/xml.h"
 #include "vm/definition/definition.h"
 #include "vm/disks/restoring.h"
 #include "vm/files/file.h"
+#include "vm/files/image.h"
 #include "vm/inventory/records.h"
 #include "vm/running/domain.h"
 #include "vm/running/qemu_proc.h"
@@ -139,13 +139,6 @@ static int begin(const struct copy_disk *c, struct vt_fail *why)
 	return 0;
 }
 
-/* Other programs write to the file system too, so the space that was free at first may vanish. */
-static bool is_nearly_full(const char *path)
-{
-	struct vt_space space;
-	return vt_space_at(path, &space) && space.free_bytes < space.spare_bytes / 2;
-}
-
 int copy_disk_await(struct job *job, const struct copy_disk *c, struct vt_fail *why)
 {
 	struct job_bar bar = {.shown = false};
@@ -155,7 +148,7 @@ int copy_disk_await(struct job *job, const struct copy_disk *c, struct vt_fail *
 	int rc;
 	for (;;) {
 		rc = virDomainGetBlockJobInfo(c->dom, c->target, &info, 0);
-		if (rc != 1 || query_disk(c).ready || is_nearly_full(c->to) ||
+		if (rc != 1 || query_disk(c).ready || image_lacks_room(c->to) ||
 		    vt_boottime_ns() >= end_ns)
 			break;
 		/* libvirt reports 0 of 1 until QEMU knows the size. */
@@ -177,7 +170,7 @@ int copy_disk_await(struct job *job, const struct copy_disk *c, struct vt_fail *
 		return libvirt_fails(why, "report on the copy");
 	if (rc == 1 && query_disk(c).ready)
 		return 0;
-	if (is_nearly_full(c->to))
+	if (image_lacks_room(c->to))
 		return vt_fail(why, -ENOSPC,
 			       "the file system on %s became full while disk %s was copied; free "
 			       "some space there",
@@ -324,16 +317,17 @@ void copy_disk_give_up(const struct job *job, const struct job_record *record)
 enum exit_code copy_disk_idle(struct job *job, const struct copy_disk *copy, uint64_t bytes)
 {
 	char dir[DIR_PATH_MAX], temp[DIR_PATH_MAX + 80];
-	virDomainBlockInfo info = {};
+	uint64_t disk_bytes;
 	if (refuse_existing(job, copy) != EX_DONE)
 		return EX_FAILED;
 	dir_parent(dir, copy->to);
 	snprintf(temp, sizeof temp, "%s/.import-%.63s", dir, copy->target);
 	unlink(temp); /* what a killed run has left */
 	job_print(job, "copying disk %s to %s", copy->target, copy->to);
-	virDomainGetBlockInfo(copy->dom, copy->target, &info, 0);
+	if (vt_image_disk_bytes(copy->source, copy->source_format, &disk_bytes) < 0)
+		disk_bytes = UINT64_MAX;
 	const char *option =
-	    VT_WORD("preallocation=%s", image_preallocation(copy->format, info.capacity));
+	    VT_WORD("preallocation=%s", image_preallocation(copy->format, 0, disk_bytes));
 	/* With -W a write need not wait until the other host has the one before. */
 	enum exit_code code =
 	    image_write(job, temp, bytes,

@@ -12,15 +12,18 @@
 #define PREALLOCATED_MAX (UINT64_C(15) << 40)
 #define LENGTH_KEY "\"length\": "
 
-const char *image_preallocation(const char *format, uint64_t file_bytes)
+const char *image_preallocation(const char *format, uint64_t cluster, uint64_t file_bytes)
 {
-	return strcmp(format, "qcow2") == 0 && file_bytes <= PREALLOCATED_MAX ? "metadata" : "off";
+	bool has_few_tables = cluster == 0 || cluster >= IMAGE_CLUSTER;
+	if (strcmp(format, "qcow2") == 0 && has_few_tables && file_bytes <= PREALLOCATED_MAX)
+		return "metadata";
+	return "off";
 }
 
 /* A cluster of 64 KiB has 8 bytes in the map and 2 for its reference count; 1 is for the host. */
 uint64_t image_tables_bytes(uint64_t disk_bytes)
 {
-	return (disk_bytes <= PREALLOCATED_MAX ? disk_bytes / 65536 * 11 : 0) + (2u << 20);
+	return (disk_bytes <= PREALLOCATED_MAX ? disk_bytes / IMAGE_CLUSTER * 11 : 0) + (2u << 20);
 }
 
 struct map {
@@ -95,11 +98,10 @@ static void show_progress(struct watch *w)
 	job_bar_show(&w->bar, w->subject, &now);
 }
 
-/* The guests may have grown since the room was checked. */
-static bool has_room(const char *path)
+bool image_lacks_room(const char *path)
 {
 	struct vt_space space;
-	return !vt_space_at(path, &space) || vt_space_fits(&space, 0);
+	return vt_space_at(path, &space) && space.free_bytes < space.spare_bytes / 2;
 }
 
 enum exit_code image_write(struct job *job, const char *path, uint64_t bytes,
@@ -113,7 +115,7 @@ enum exit_code image_write(struct job *job, const char *path, uint64_t bytes,
 	while (pid > 0 && fits && !job_is_cancelled() &&
 	       !vt_child_wait_for_exit(pid, JOB_POLL_MS)) {
 		show_progress(&w);
-		fits = has_room(path);
+		fits = !image_lacks_room(path);
 	}
 	int code = vt_child_finish(pid, 0);
 	job_bar_end(&w.bar);
@@ -129,7 +131,8 @@ enum exit_code image_write(struct job *job, const char *path, uint64_t bytes,
 
 enum exit_code image_create(struct job *job, const char *path, uint64_t disk_bytes)
 {
-	const char *option = VT_WORD("preallocation=%s", image_preallocation("qcow2", disk_bytes));
+	const char *option =
+	    VT_WORD("preallocation=%s", image_preallocation("qcow2", 0, disk_bytes));
 	return image_write(job, path, image_tables_bytes(disk_bytes),
 			   ARGV(QEMU_IMG, "create", "-q", "-f", "qcow2", "-o", option, path,
 				VT_WORD("%" PRIu64, disk_bytes)));

@@ -59,7 +59,8 @@ static enum exit_code resize_idle(struct job *job, const struct vt_layer *image,
 	struct stat st;
 	if (image->head.len == 0 && stat(image->path, &st) == 0)
 		preallocation =
-		    image_preallocation(format, MAX(before, (uint64_t)st.st_size) + after - before);
+		    image_preallocation(format, image->head.cluster,
+					MAX(before, (uint64_t)st.st_size) + after - before);
 	job->changed = true; /* the new tables stay if it is cut off */
 	return image_write(job, image->path, image_tables_bytes(after - before),
 			   ARGV(QEMU_IMG, "resize", "-q", "-f", format, "--preallocation",
