@@ -2,7 +2,6 @@
 #include "commands/job/image.h"
 
 #include <inttypes.h>
-#include <stdlib.h>
 #include <sys/stat.h>
 
 #include "base/data/rate.h"
@@ -10,7 +9,8 @@
 
 /* ext4 holds no file of 16 TiB, and the other host may have ext4 although this one has not. */
 #define PREALLOCATED_MAX (UINT64_C(15) << 40)
-#define LENGTH_KEY "\"length\": "
+#define QEMU_IO "/usr/bin/qemu-io"
+#define ZEROES_MAX (UINT64_C(1) << 30) /* in one of its commands */
 
 const char *image_preallocation(const char *format, uint64_t cluster, uint64_t file_bytes)
 {
@@ -26,48 +26,84 @@ uint64_t image_tables_bytes(uint64_t disk_bytes)
 	return (disk_bytes <= PREALLOCATED_MAX ? disk_bytes / IMAGE_CLUSTER * 11 : 0) + (2u << 20);
 }
 
-struct map {
-	uint64_t stored_bytes; /* in any layer */
-	bool has_own_data;
+struct extent {
+	uint64_t start, length;
+	bool is_stored;	  /* in any layer */
+	bool is_own_data; /* in the top one, and not known to be zeroes */
 };
 
-/* qemu-img prints a line for each extent, and there may be millions. */
-static bool read_map(const char *path, struct map *map)
+/* qemu-img prints a line for each extent, and there may be millions. Returns NULL if it fails. */
+static FILE *open_map(const char *path, uint64_t from)
 {
-	char line[512];
 	FILE *lines = tmpfile();
 	if (!lines)
-		return false;
-	bool whole = vt_run_to(ARGV(QEMU_IMG, "map", "-U", "--output=json", path), JOB_CALL_MS,
-			       fileno(lines), VT_DROP) == 0;
-	*map = (struct map){};
-	for (rewind(lines); fgets(line, sizeof line, lines);) {
-		const char *length = strstr(line, LENGTH_KEY);
-		if (!length)
-			continue;
-		uint64_t bytes = strtoull(length + strlen(LENGTH_KEY), NULL, 10);
-		if (strstr(line, "\"data\": true"))
-			map->stored_bytes += bytes;
-		/* An image whose creation was cut off has one extent without a length. */
-		if (bytes > 0 && strstr(line, "\"depth\": 0,") && strstr(line, "\"zero\": false"))
-			map->has_own_data = true;
+		return NULL;
+	if (vt_run_to(ARGV(QEMU_IMG, "map", "-U", "--output=json", "-s", VT_WORD("%" PRIu64, from),
+			   path),
+		      JOB_CALL_MS, fileno(lines), VT_DROP) != 0) {
+		fclose(lines);
+		return NULL;
 	}
-	fclose(lines);
-	return whole;
+	rewind(lines);
+	return lines;
+}
+
+/* An image whose creation was cut off has one extent without a length. */
+static bool next_extent(FILE *map, struct extent *e)
+{
+	char line[512];
+	while (fgets(line, sizeof line, map)) {
+		e->is_stored = strstr(line, "\"data\": true");
+		e->is_own_data = strstr(line, "\"depth\": 0,") && strstr(line, "\"zero\": false");
+		if (sscanf(line, "%*[[{] \"start\": %" SCNu64 ", \"length\": %" SCNu64, &e->start,
+			   &e->length) == 2 &&
+		    e->length > 0)
+			return true;
+	}
+	return false;
 }
 
 bool image_has_no_data(const char *path)
 {
-	struct map map;
-	return read_map(path, &map) && !map.has_own_data;
+	bool has_data = false;
+	FILE *map = open_map(path, 0);
+	if (!map)
+		return false;
+	for (struct extent e; !has_data && next_extent(map, &e);)
+		has_data = e.is_own_data;
+	fclose(map);
+	return !has_data;
 }
 
 uint64_t image_stored_bytes(const char *path)
 {
-	struct map map;
-	if (!read_map(path, &map))
+	uint64_t bytes = 0;
+	FILE *map = open_map(path, 0);
+	if (!map)
 		return 0;
-	return map.stored_bytes;
+	for (struct extent e; next_extent(map, &e);)
+		bytes += e.is_stored ? e.length : 0;
+	fclose(map);
+	return bytes;
+}
+
+enum exit_code image_zero_from(struct job *job, const char *path, uint64_t from)
+{
+	g_autoptr(GString) commands = g_string_new("");
+	FILE *map = open_map(path, from);
+	if (!map)
+		return job_fail(job, "cannot read the tables of %s", path);
+	for (struct extent e; next_extent(map, &e);)
+		for (uint64_t at = 0; e.is_own_data && at < e.length; at += ZEROES_MAX)
+			g_string_append_printf(commands, "write -q -z %" PRIu64 " %" PRIu64 "\n",
+					       e.start + at, MIN(e.length - at, ZEROES_MAX));
+	fclose(map);
+	const struct vt_run how = {VT_DROP, VT_INHERIT, .input = commands->str,
+				   .keep_fd = job->lock};
+	if (commands->len > 0 &&
+	    vt_run_with(ARGV(QEMU_IO, "-f", "qcow2", path), JOB_CALL_MS, &how) != 0)
+		return job_fail(job, "cannot zero the new part of %s", path);
+	return EX_DONE;
 }
 
 /* ---- writing one ----------------------------------------------------------------------------- */

@@ -22,6 +22,8 @@ uint64_t image_tables_bytes(uint64_t disk_bytes);
 bool image_has_no_data(const char *path);
 /* Returns how much of the disk has clusters in its chain, even unused ones; 0 if it is unknown. */
 uint64_t image_stored_bytes(const char *path);
+/* Makes a qcow2 image read as zeroes from this offset on, and leaves its holes as they are. */
+enum exit_code image_zero_from(struct job *job, const char *path, uint64_t from);
 /*
  * Returns true if the file system of `path` is nearly full. The guests write to it too, so the room
  * that a job has found at first may vanish.

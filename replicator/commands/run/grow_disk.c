@@ -62,9 +62,15 @@ static enum exit_code resize_idle(struct job *job, const struct vt_layer *image,
 		    image_preallocation(format, image->head.cluster,
 					MAX(before, (uint64_t)st.st_size) + after - before);
 	job->changed = true; /* the new tables stay if it is cut off */
-	return image_write(job, image->path, image_tables_bytes(after - before),
-			   ARGV(QEMU_IMG, "resize", "-q", "-f", format, "--preallocation",
-				preallocation, image->path, VT_WORD("%" PRIu64, after)));
+	if (image_write(job, image->path, image_tables_bytes(after - before),
+			ARGV(QEMU_IMG, "resize", "-q", "-f", format, "--preallocation",
+			     preallocation, image->path, VT_WORD("%" PRIu64, after))) != EX_DONE)
+		return EX_FAILED;
+	if (strcmp(preallocation, "off") == 0)
+		return EX_DONE;
+	/* The new part has got the image's free clusters, and a crash may have left data in those.
+	 */
+	return image_zero_from(job, image->path, before);
 }
 
 /* A running QEMU has no way to preallocate. */
