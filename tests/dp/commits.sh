@@ -74,3 +74,39 @@ bulk_gives_way() {
 	same_data
 }
 test_bulk_gives_way_to_commits() { bulk_gives_way; workers_end; }
+
+# ---- ten committers in one image, through QEMU ----
+
+has_committed() { [ "$(wc -l <"$WORK/commits")" -ge "$1" ]; } # COUNT
+ten_committers_lose_nothing() { # MODE PREALLOCATION AIO
+	local -A PROGRAMS=([a]=${RELEASED_A:-$BUILD} [b]=${RELEASED:-$BUILD})
+	local qemu guest n hosts="a b"
+	[ "$1" != async ] || hosts=a
+	workers_up "mode = $1" && qemu-img create -q -f qcow2 -o "lazy_refcounts=on,preallocation=$2" "$(mounted a)/g.qcow2" 1G || return
+	rm -f "$WORK/nbd" && : >"$WORK/commits"
+	qemu-nbd -k "$WORK/nbd" -e 10 -f qcow2 --cache=none --aio="$3" --discard=unmap "$(mounted a)/g.qcow2" 2>/dev/null 9>&- &
+	qemu=$!
+	wait_for 10 test -S "$WORK/nbd"
+	tests/dp/committers.py write "$WORK/nbd" "$WORK/commits" 2>/dev/null 9>&- &
+	guest=$!
+	wait_for 20 has_committed 200 && ss -HtK state established >/dev/null
+	wait_for 20 has_committed $((500 + RANDOM % 500)) || fail "$*: the commits stall"
+	say "$*: $(figure a early_flushes) flushes have joined others"
+	kill -STOP "${WORKERS[@]}" && worker kill a && worker kill b
+	kill -9 $qemu $guest 2>/dev/null
+	wait $qemu $guest 2>/dev/null
+	for n in $hosts; do
+		disk_loses_power $n && qemu-img convert -O raw "$(data $n)/g.qcow2" "$WORK/g.raw" &&
+			tests/dp/committers.py check "$WORK/g.raw" "$WORK/commits" || fail "$*: $n lacks some of $(wc -l <"$WORK/commits") commits"
+	done
+}
+test_ten_committers_outlast_power_cuts() {
+	local mode image
+	for mode in ${MODES:-sync semi flush async}; do
+		for image in "metadata native" "off threads"; do
+			# shellcheck disable=SC2086 # words
+			ten_committers_lose_nothing "$mode" $image
+			workers_end
+		done
+	done
+}

@@ -9,7 +9,6 @@
 
 /* ext4 holds no file of 16 TiB, and the other host may have ext4 although this one has not. */
 #define PREALLOCATED_MAX (UINT64_C(15) << 40)
-#define QEMU_IO "/usr/bin/qemu-io"
 #define ZEROES_MAX (UINT64_C(1) << 30) /* in one of its commands */
 
 const char *image_preallocation(const char *format, uint64_t cluster, uint64_t file_bytes)
@@ -101,7 +100,7 @@ enum exit_code image_zero_from(struct job *job, const char *path, uint64_t from)
 	const struct vt_run how = {VT_DROP, VT_INHERIT, .input = commands->str,
 				   .keep_fd = job->lock};
 	if (commands->len > 0 &&
-	    vt_run_with(ARGV(QEMU_IO, "-f", "qcow2", path), JOB_CALL_MS, &how) != 0)
+	    vt_run_with(ARGV(VT_QEMU_IO, "-f", "qcow2", path), JOB_CALL_MS, &how) != 0)
 		return job_fail(job, "cannot zero the new part of %s", path);
 	return EX_DONE;
 }
