@@ -79,7 +79,7 @@ test_bulk_gives_way_to_commits() { bulk_gives_way; workers_end; }
 
 has_committed() { [ "$(wc -l <"$WORK/commits")" -ge "$1" ]; } # COUNT
 ten_committers_lose_nothing() { # MODE PREALLOCATION AIO
-	local -A PROGRAMS=([a]=${RELEASED_A:-$BUILD} [b]=${RELEASED:-$BUILD})
+	local -A PROGRAMS=([b]=${RELEASED:-$BUILD})
 	local qemu guest n hosts="a b"
 	[ "$1" != async ] || hosts=a
 	workers_up "mode = $1" && qemu-img create -q -f qcow2 -o "lazy_refcounts=on,preallocation=$2" "$(mounted a)/g.qcow2" 1G || return
@@ -102,7 +102,7 @@ ten_committers_lose_nothing() { # MODE PREALLOCATION AIO
 }
 test_ten_committers_outlast_power_cuts() {
 	local mode image
-	for mode in ${MODES:-sync semi flush async}; do
+	for mode in sync semi flush async; do
 		for image in "metadata native" "off threads"; do
 			# shellcheck disable=SC2086 # words
 			ten_committers_lose_nothing "$mode" $image

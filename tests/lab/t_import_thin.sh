@@ -2,7 +2,7 @@
 # shellcheck shell=bash disable=SC2016,SC2154 # sourced by run after lib/test.sh
 # Guest: sector
 # Afterwards: any state
-# The copy of a disk in use is thin on both hosts, however that disk was attached. It is preallocated if the original is.
+# The copy of a disk in use is thin on both hosts, however that disk was attached.
 
 # shellcheck source=SCRIPTDIR/lib/jobs.sh
 . "$test_home/lib/jobs.sh"
@@ -27,9 +27,10 @@ imports() { # WHAT TARGET PREALLOCATION ATTRIBUTES-OF-THE-DRIVER
 	check "$1: it is the same" on "$host" qemu-img compare -U "/srv/$2.qcow2" "$vm_dir/$2.qcow2"
 	on "$host" sync "$vm_dir/$2.qcow2"
 	for side in host1 host2; do check "$1: it is thin on $side" is_thin $side "$2.qcow2"; done
-	[ "$3" = off ] || check "$1: it has all clusters" has_all_clusters "$host" "$2.qcow2"
 }
 imports "libvirt's default cache" vdb metadata "discard='unmap'"
+check "it is preallocated like its original" has_all_clusters "$host" vdb.qcow2
+# QEMU zeroes what these lack, or is told to give up, and that frees the copy's clusters.
 imports "a growing image that may discard" vdc off "cache='none' discard='unmap'"
 imports "a growing image that may not" vdd off "cache='none'"
 imports "detect_zeroes" vde metadata "cache='none' discard='unmap' detect_zeroes='unmap'"
