@@ -142,7 +142,8 @@ bool image_lacks_room(const char *path)
 enum exit_code image_write(struct job *job, const char *path, uint64_t bytes,
 			   const char *const argv[])
 {
-	struct watch w = {job->subject, path, .before = space_of(path), .total = MAX(bytes, 1)};
+	struct watch w = {job->subject, path, .before = space_of(path), .total = MAX(bytes, 1),
+			  .bar.doing = "writing"};
 	bool fits = true;
 	mode_t mask = umask(0077);
 	pid_t pid = vt_spawn(argv, job->lock > 0 ? job->lock : -1, 0);
