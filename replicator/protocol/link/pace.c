@@ -13,6 +13,7 @@
 /* A paced connection sends about a millisecond's data in one piece, but at least some packets. */
 #define PIECE_US 1500
 #define PIECE_BYTES 8192
+#define CYCLE_SAMPLES 10 /* in which a slow rise makes up for one cut */
 #define FOREIGN_LASTS_NS (10000 * VT_NS_PER_MS)
 
 static bool has_queue(const struct link_pace *pace, const struct link_network *net)
@@ -27,24 +28,37 @@ static uint64_t a_little_below(uint64_t bytes_per_s)
 	return bytes_per_s / 8 * 7;
 }
 
+/* It is quick if the bottleneck is far: a host has stalled, or the first rate was too low. */
+static uint64_t faster_pace(const struct link_pace *pace)
+{
+	bool is_far =
+	    pace->bytes_per_s < a_little_below(pace->best_rate) || pace->rises > CYCLE_SAMPLES;
+	return pace->bytes_per_s + pace->bytes_per_s / (is_far ? 8 : 64);
+}
+
 /*
- * The pace stays below the measured rate until the queue is gone, and then rises slowly. That rate
- * does not fall while a queue of our own drains. If it halves, the delay has another cause, such as
- * traffic that does not yield or a longer route, and yielding helps nobody.
+ * The pace stays below the measured rate until the queue is gone, and then rises. The rate does not
+ * fall while a queue of our own drains. If it halves, the delay has another cause, such as traffic
+ * that does not yield or a longer route, and yielding helps nobody.
  */
 void link_pace_fit(struct link_pace *pace, const struct link_network *net, uint64_t now_ns)
 {
 	bool expired = now_ns - pace->foreign_ns >= FOREIGN_LASTS_NS;
 	pace->foreign_us = expired ? 0 : MIN(pace->foreign_us, net->recent_us);
+	pace->best_rate = MAX(net->bytes_per_s, pace->best_rate - pace->best_rate / 256);
 	if (!has_queue(pace, net)) {
-		uint64_t faster = MAX(pace->bytes_per_s / 64 * 65, a_little_below(pace->full_rate));
+		uint64_t faster = faster_pace(pace);
+		pace->rises++;
 		pace->bytes_per_s = faster / 4 < net->bytes_per_s ? faster : 0;
 		pace->full_rate = 0;
 	} else if (net->bytes_per_s < pace->full_rate / 2) {
 		*pace = (struct link_pace){.foreign_us = net->recent_us, .foreign_ns = now_ns};
 	} else {
 		pace->full_rate = MAX(pace->full_rate, net->bytes_per_s);
-		pace->bytes_per_s = a_little_below(net->bytes_per_s);
+		pace->rises = 0;
+		/* One low rate may only be a stall of this host. */
+		pace->bytes_per_s =
+		    MAX(a_little_below(net->bytes_per_s), pace->bytes_per_s / 4 * 3);
 	}
 }
 

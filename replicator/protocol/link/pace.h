@@ -12,6 +12,8 @@
 struct link_pace {
 	uint64_t bytes_per_s; /* 0: no limit */
 	uint64_t full_rate;   /* the highest rate since the queue has appeared */
+	uint64_t best_rate;   /* the highest of the last seconds */
+	uint64_t rises;	      /* measurements in a row without a queue */
 	uint32_t foreign_us;  /* a round trip that yielding has not shortened, or 0 */
 	uint64_t foreign_ns;  /* when that was found */
 };

@@ -76,6 +76,28 @@ static void a_queue_of_others_does_not_starve_it(void **)
 	assert_in_range(after_a_while(&w).queue_us, 0, 1000);
 }
 
+static void stalls_of_a_host_do_not_add_up(void **)
+{
+	struct way w = {GIGABIT, 200, .empty_us = 200};
+	after_a_while(&w);
+	for (int stall = 0; stall < 8; stall++) {
+		uint64_t rate = one_sample(&w);
+		link_pace_fit(&w.pace, &(struct link_network){rate / 4, 200, 9000}, w.now_ns);
+		for (int i = 0; i < 4; i++)
+			one_sample(&w);
+	}
+	assert_true(one_sample(&w) > GIGABIT / 4 * 3);
+}
+
+static void a_low_first_rate_is_left_within_a_second(void **)
+{
+	struct way w = {GIGABIT, 200, .empty_us = 200};
+	link_pace_fit(&w.pace, &(struct link_network){GIGABIT / 4, 200, 9000}, 0);
+	for (int i = 0; i < 1000000 / SAMPLE_US; i++)
+		one_sample(&w);
+	assert_true(one_sample(&w) > GIGABIT / 4 * 3);
+}
+
 static void a_pace_that_is_not_reached_ends(void **)
 {
 	struct link_pace pace = {.bytes_per_s = GIGABIT};
@@ -110,6 +132,8 @@ int main(void)
 	    cmocka_unit_test(the_link_is_used_and_its_queue_stays_short),
 	    cmocka_unit_test(it_follows_a_link_that_changes),
 	    cmocka_unit_test(a_queue_of_others_does_not_starve_it),
+	    cmocka_unit_test(stalls_of_a_host_do_not_add_up),
+	    cmocka_unit_test(a_low_first_rate_is_left_within_a_second),
 	    cmocka_unit_test(a_pace_that_is_not_reached_ends),
 	    cmocka_unit_test(it_needs_no_privilege),
 	};
