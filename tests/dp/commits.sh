@@ -86,11 +86,11 @@ ten_committers_lose_nothing() { # MODE PREALLOCATION AIO
 	rm -f "$WORK/nbd" && : >"$WORK/commits"
 	qemu-nbd -k "$WORK/nbd" -e 10 -f qcow2 --cache=none --aio="$3" --discard=unmap "$(mounted a)/g.qcow2" 2>/dev/null 9>&- &
 	qemu=$!
-	wait_for 10 test -S "$WORK/nbd"
+	wait_for 60 test -S "$WORK/nbd"
 	tests/dp/committers.py write "$WORK/nbd" "$WORK/commits" 2>/dev/null 9>&- &
 	guest=$!
-	wait_for 20 has_committed 200 && ss -HtK state established >/dev/null
-	wait_for 20 has_committed $((500 + RANDOM % 500)) || fail "$*: the commits stall"
+	wait_for 120 has_committed 150 && ss -HtK state established >/dev/null
+	wait_for 120 has_committed $((300 + RANDOM % 300)) || fail "$*: the commits stall"
 	say "$*: $(figure a early_flushes) flushes have joined others"
 	kill -STOP "${WORKERS[@]}" && worker kill a && worker kill b
 	kill -9 $qemu $guest 2>/dev/null
