@@ -78,6 +78,9 @@ test_bulk_gives_way_to_commits() { bulk_gives_way; workers_end; }
 # ---- ten committers in one image, through QEMU ----
 
 has_committed() { [ "$(wc -l <"$WORK/commits")" -ge "$1" ]; } # COUNT
+keeps_commits() { # HOST
+	disk_loses_power "$1" && qemu-img convert -O raw "$(data "$1")/g.qcow2" "$WORK/g.raw" && tests/dp/committers.py check "$WORK/g.raw" "$WORK/commits"
+}
 ten_committers_lose_nothing() { # MODE PREALLOCATION AIO
 	local -A PROGRAMS=([b]=${RELEASED:-$BUILD})
 	local qemu guest n hosts="a b"
@@ -96,8 +99,7 @@ ten_committers_lose_nothing() { # MODE PREALLOCATION AIO
 	kill -9 $qemu $guest 2>/dev/null
 	wait $qemu $guest 2>/dev/null
 	for n in $hosts; do
-		disk_loses_power $n && qemu-img convert -O raw "$(data $n)/g.qcow2" "$WORK/g.raw" &&
-			tests/dp/committers.py check "$WORK/g.raw" "$WORK/commits" || fail "$*: $n lacks some of $(wc -l <"$WORK/commits") commits"
+		keeps_commits "$n" || fail "$*: $n lacks some of $(wc -l <"$WORK/commits") commits"
 	done
 }
 test_ten_committers_outlast_power_cuts() {
