@@ -10,7 +10,7 @@
 # qemu-img is ended at once, or it would write 2.5 GiB of tables.
 copy_options() {
 	on "$host" bash -c 'exec 3< <(exec vmtwin import-disk vm1 vdb 2>&1)
-		until maker=$(pgrep -f "^/usr/bin/qemu-img convert") || ! kill -0 $! 2>/dev/null; do sleep 0.02; done
+		until maker=$(pgrep -f "^/usr/bin/qemu-img convert") || ! kill -0 $! 2>/dev/null || ((SECONDS > 120)); do sleep 0.02; done
 		[ -z "$maker" ] || { ps -ww -o args= -p "$maker"; kill "$maker"; }; cat <&3'
 }
 

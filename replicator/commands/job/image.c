@@ -9,7 +9,9 @@
 
 /* ext4 holds no file of 16 TiB, and the other host may have ext4 although this one has not. */
 #define PREALLOCATED_MAX (UINT64_C(15) << 40)
-#define ZEROES_MAX (UINT64_C(1) << 30) /* in one of its commands */
+#define LINE_BYTES 512
+#define ZEROES_MAX (UINT64_C(1) << 30) /* in one command of qemu-io */
+#define STUCK_HOURS 24 /* without growth; a source may have terabytes of zeroes in a row */
 
 const char *image_preallocation(const char *format, uint64_t cluster, uint64_t file_bytes)
 {
@@ -31,6 +33,28 @@ struct extent {
 	bool is_own_data; /* in the top one, and not known to be zeroes */
 };
 
+static bool parse_extent(const char *line, struct extent *e)
+{
+	e->is_stored = strstr(line, "\"data\": true");
+	e->is_own_data = strstr(line, "\"depth\": 0,") && !strstr(line, "\"zero\": true");
+	return strstr(line, "\"depth\": ") &&
+	       sscanf(line, "%*[[{] \"start\": %" SCNu64 ", \"length\": %" SCNu64, &e->start,
+		      &e->length) == 2;
+}
+
+/* An image may be deleted by what its map says, and qemu-img does not notice a full /tmp. */
+static bool is_whole_map(FILE *lines)
+{
+	char line[LINE_BYTES];
+	bool has_ended = false;
+	for (rewind(lines); fgets(line, sizeof line, lines);) {
+		has_ended = g_str_has_suffix(line, "]\n");
+		if (!parse_extent(line, &(struct extent){}) && strcmp(line, "[]\n") != 0)
+			return false;
+	}
+	return has_ended;
+}
+
 /* qemu-img prints a line for each extent, and there may be millions. Returns NULL if it fails. */
 static FILE *open_map(const char *path, uint64_t from)
 {
@@ -39,7 +63,8 @@ static FILE *open_map(const char *path, uint64_t from)
 		return NULL;
 	if (vt_run_to(ARGV(QEMU_IMG, "map", "-U", "--output=json", "-s", VT_WORD("%" PRIu64, from),
 			   path),
-		      JOB_CALL_MS, fileno(lines), VT_DROP) != 0) {
+		      JOB_CALL_MS, fileno(lines), VT_DROP) != 0 ||
+	    !is_whole_map(lines)) {
 		fclose(lines);
 		return NULL;
 	}
@@ -50,15 +75,10 @@ static FILE *open_map(const char *path, uint64_t from)
 /* An image whose creation was cut off has one extent without a length. */
 static bool next_extent(FILE *map, struct extent *e)
 {
-	char line[512];
-	while (fgets(line, sizeof line, map)) {
-		e->is_stored = strstr(line, "\"data\": true");
-		e->is_own_data = strstr(line, "\"depth\": 0,") && strstr(line, "\"zero\": false");
-		if (sscanf(line, "%*[[{] \"start\": %" SCNu64 ", \"length\": %" SCNu64, &e->start,
-			   &e->length) == 2 &&
-		    e->length > 0)
+	char line[LINE_BYTES];
+	while (fgets(line, sizeof line, map))
+		if (parse_extent(line, e) && e->length > 0)
 			return true;
-	}
 	return false;
 }
 
@@ -110,6 +130,7 @@ enum exit_code image_zero_from(struct job *job, const char *path, uint64_t from)
 struct watch {
 	const char *subject, *path;
 	uint64_t before, total;
+	uint64_t space, grown_ns; /* what the file takes, and since when */
 	struct vt_rate rate;
 	struct job_bar bar;
 };
@@ -126,11 +147,19 @@ static void show_progress(struct watch *w)
 {
 	uint64_t now_ns = vt_boottime_ns(), space = space_of(w->path);
 	uint64_t done = MIN(space - MIN(space, w->before), w->total - 1);
+	if (space != w->space)
+		w->grown_ns = now_ns;
+	w->space = space;
 	vt_rate_note(&w->rate, now_ns, done);
 	const struct vt_progress now = {(long)(done * 100 / w->total),
 					vt_rate_left_s(&w->rate, now_ns, w->total - done), w->total,
 					done, vt_rate_per_s(&w->rate, now_ns)};
 	job_bar_show(&w->bar, w->subject, &now);
+}
+
+static bool is_stuck(const struct watch *w)
+{
+	return vt_boottime_ns() - w->grown_ns > STUCK_HOURS * 3600 * VT_NS_PER_S;
 }
 
 bool image_lacks_room(const char *path)
@@ -142,13 +171,17 @@ bool image_lacks_room(const char *path)
 enum exit_code image_write(struct job *job, const char *path, uint64_t bytes,
 			   const char *const argv[])
 {
-	struct watch w = {job->subject, path, .before = space_of(path), .total = MAX(bytes, 1),
+	struct watch w = {job->subject,
+			  path,
+			  .before = space_of(path),
+			  .total = MAX(bytes, 1),
+			  .grown_ns = vt_boottime_ns(),
 			  .bar.doing = "writing"};
 	bool fits = true;
 	mode_t mask = umask(0077);
 	pid_t pid = vt_spawn(argv, job->lock > 0 ? job->lock : -1, 0);
 	umask(mask);
-	while (pid > 0 && fits && !job_is_cancelled() &&
+	while (pid > 0 && fits && !is_stuck(&w) && !job_is_cancelled() &&
 	       !vt_child_wait_for_exit(pid, JOB_POLL_MS)) {
 		show_progress(&w);
 		fits = !image_lacks_room(path);
@@ -160,6 +193,11 @@ enum exit_code image_write(struct job *job, const char *path, uint64_t bytes,
 	if (!fits)
 		return job_fail(job, "the rest of the free space is needed by the running VMs; "
 				     "make room");
+	if (is_stuck(&w))
+		return job_fail(job,
+				"%s has not grown for %d hours; a disk may hang: see `vmtwin "
+				"status`",
+				path, STUCK_HOURS);
 	if (code != 0)
 		return job_fail(job, "%s could not write %s", argv[0], path);
 	return EX_DONE;

@@ -2,9 +2,22 @@
 /* What qemu-img's map says of real images. */
 #include "tests/unit/scratch.h"
 
+#include <fcntl.h>
+#include <sys/mman.h>
+
 #include "commands/job/image.h"
 
 #define MIB (UINT64_C(1) << 20)
+
+static bool is_full;
+
+/* Instead of the C library's. While the disk is full, every write fails. */
+FILE *tmpfile(void)
+{
+	if (is_full)
+		return fdopen(open("/dev/null", O_RDONLY), "r");
+	return fdopen(memfd_create("map", 0), "w+");
+}
 
 static int make_images(void **)
 {
@@ -21,6 +34,14 @@ static void only_own_data_counts(void **)
 	assert_true(image_has_no_data(expand("@/overlay")));
 	assert_false(image_has_no_data(expand("@/written")));
 	assert_false(image_has_no_data(expand("@/missing")));
+}
+
+/* qemu-img succeeds although it could not write the map. */
+static void a_map_that_is_cut_off_proves_nothing(void **)
+{
+	is_full = true;
+	assert_false(image_has_no_data(expand("@/written")));
+	is_full = false;
 }
 
 static void unused_clusters_are_stored_too(void **)
@@ -41,6 +62,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 	    cmocka_unit_test(only_own_data_counts),
+	    cmocka_unit_test(a_map_that_is_cut_off_proves_nothing),
 	    cmocka_unit_test(unused_clusters_are_stored_too),
 	    cmocka_unit_test(what_is_preallocated),
 	};
