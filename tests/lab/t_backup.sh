@@ -53,6 +53,10 @@ check "ssh's last message is not lost" says 1 'has no borg; install' on "$second
 on "$second" rm /usr/local/bin/ssh
 configure "borg = $repository" "keep = 1d"
 
+count=$(points | wc -l)
+need "backups in quick succession" on "$second" bash -ec 'for _ in 1 2 3; do vmtwin backup vm1; done'
+check "... have a name each" has_points $((count + 3))
+
 check "the guide's view" on "$second" bash -ec "$(guide "Another backup program")"
 on "$second" bash -c 'cat >/usr/local/sbin/save-vm && chmod 755 /usr/local/sbin/save-vm' <<-'EOF'
 	#!/bin/sh

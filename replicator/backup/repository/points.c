@@ -253,6 +253,14 @@ struct backup_point *backup_last_whole(const struct backup_points *points,
 	return last;
 }
 
+bool backup_has_moment(const struct backup_points *points, const char *unit, time_t moment)
+{
+	for (size_t i = 0; i < points->count; i++)
+		if (points->point[i].moment == moment && strcmp(points->point[i].unit, unit) == 0)
+			return true;
+	return false;
+}
+
 size_t backup_count_namesakes(const struct backup_points *points, const struct backup_vm *vm)
 {
 	size_t count = 0;

@@ -94,6 +94,8 @@ static inline bool backup_is_doubted(const struct backup_point *point, struct ba
 {
 	return point->moment > doubt.since && point->moment <= doubt.until;
 }
+/* Returns true if a point of this unit, even an incomplete one, has this second in its name. */
+bool backup_has_moment(const struct backup_points *points, const char *unit, time_t moment);
 /* Returns the number of good points that have this VM's name, but belong to other VMs. */
 size_t backup_count_namesakes(const struct backup_points *points, const struct backup_vm *vm);
 /*

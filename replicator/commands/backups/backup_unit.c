@@ -8,6 +8,8 @@
 #include "base/report/task.h"
 #include "commands/backups/backup.h"
 
+#define NAME_POLL_MS 50
+
 static struct vt_outcome outcome_of(const struct backup *b, time_t when, const char *why)
 {
 	struct vt_outcome o = {.time = when, .seconds = backup_took_s(b)};
@@ -137,11 +139,20 @@ static int await_stage(struct backup *b, struct vt_fail *fail)
 	return 0;
 }
 
+/* A backup is named by the second at which it begins, and can take less than one. */
+static bool is_name_taken(const struct backup *b, time_t now)
+{
+	return now == b->save.point.moment || now == backup_last_good(b->unit) ||
+	       backup_has_moment(&b->repository.points, b->unit, now);
+}
+
 static int attempt(struct backup *b, const struct vt_unitconf *unit, struct vt_fail *fail)
 {
 	int rc = await_stage(b, fail);
 	if (rc < 0)
 		return rc;
+	while (is_name_taken(b, time(NULL)))
+		poll(NULL, 0, NAME_POLL_MS);
 	backup_allow_company(b);
 	rc = backup_make_point(b, unit, fail);
 	backup_stage_leave(b);

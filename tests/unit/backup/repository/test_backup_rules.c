@@ -352,6 +352,16 @@ static void a_rescue_leaves_keys_and_kept_files_alone(void **)
 			 RESCUE_NEEDLESS);
 }
 
+static void a_second_names_one_backup_of_a_unit(void **)
+{
+	struct backup_points p = ARCHIVES(ARCHIVE("vm1-20260101", "") ARCHIVE("vm2-20260102", ""));
+	time_t first = p.point[0].moment;
+	assert_true(backup_has_moment(&p, "vm1", first));
+	assert_false(backup_has_moment(&p, "vm1", first + 1));
+	assert_false(backup_has_moment(&p, "vm2", first));
+	free(p.point);
+}
+
 /* A TiB of VMs, and as much again in older points. */
 static void all_is_read_in_about_a_month(void **)
 {
@@ -391,6 +401,7 @@ int main(void)
 	    cmocka_unit_test(only_points_of_this_vm_expire),
 	    cmocka_unit_test(periods_count_as_in_the_engines),
 	    cmocka_unit_test(a_rescue_leaves_keys_and_kept_files_alone),
+	    cmocka_unit_test(a_second_names_one_backup_of_a_unit),
 	    cmocka_unit_test(all_is_read_in_about_a_month),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
