@@ -8,6 +8,8 @@
 . "$test_home/lib/restore.sh"
 is_half_done() { is_in_phase "$1" replacing; } # HOST
 both_are_back() { quiet_on host1 pgrep -x vmtwin-errands && quiet_on host2 pgrep -x vmtwin-errands && is_mirrored; }
+# The job removes its record from the other host when all is done, and vmtwind then removes the one that is left.
+has_ended() { quiet_on "$host" test -e "/etc/vmtwin/units/$1.conf" && quiet_on "$(other "$host")" test ! -e "/var/lib/vmtwin/jobs/$1.json"; } # UNIT
 is_restored() { # WHAT
 	need "$1: the VM reads back" read_back $((reads + 1))
 	need "$1: it has all that it had flushed before the backup" has_point
@@ -100,6 +102,7 @@ host=$(vm_host) count=0
 while interrupt "$host" '' kill vm1 --as older; do
 	count=$((count + 1))
 	check "a new VM, killed at $step: it does not run" denies on "$host" test -e /run/libvirt/qemu/older.pid
+	! has_ended older || { code=0; break; }
 done
 check "the same command finishes it after $count kills" eval '[ "$code" = 0 ] && [ $count -gt 4 ] || { cat "$world/said"; false; }'
 check "it is mirrored, and off" says 1 'PRIM +green +uptodate +off' job "$host" status older
