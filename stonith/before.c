@@ -12,9 +12,9 @@
 
 #include "base/conf/duration.h"
 #include "base/conf/timing.h"
-#include "base/os/spawn.h"
+#include "base/process/spawn.h"
 #include "base/paths.h"
-#include "base/report/pause.h"
+#include "base/ready/pause.h"
 #include "base/text/shell.h"
 #include "cluster/pacemaker/tools.h"
 #include "stonith/actions.h"

@@ -7,7 +7,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "base/os/spawn.h"
+#include "base/process/spawn.h"
 #include "base/paths.h"
 #include "base/version.h"
 #include "stonith/actions.h"

@@ -13,7 +13,7 @@
 #include <string.h>
 #include <sys/stat.h>
 
-#include "base/os/mount.h"
+#include "base/mounts/mount.h"
 #include "base/text/shell.h"
 #include "base/paths.h"
 #include "protocol/ipc/client.h"

@@ -5,7 +5,7 @@
  * without a master. A unit that works is never restarted for that reason; after a fixed time the VM
  * is moved, if the other host can run it.
  */
-#include "base/os/mount.h"
+#include "base/mounts/mount.h"
 #include "ra/mirror/mirror.h"
 
 #include <errno.h>
@@ -13,7 +13,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/report/moving.h"
+#include "base/marks/moving.h"
 #include "base/paths.h"
 #include "ra/mirror/score.h"
 #include "ra/mirror/service.h"

@@ -5,7 +5,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#include "base/os/spawn.h"
+#include "base/process/spawn.h"
 #include "base/conf/unitconf.h"
 #include "cluster/pacemaker/tools.h"
 

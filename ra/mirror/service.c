@@ -8,7 +8,7 @@
 #include <unistd.h>
 
 #include "base/paths.h"
-#include "base/os/spawn.h"
+#include "base/process/spawn.h"
 
 #define SERVICE "vmtwind.service"
 #define SYSTEMCTL_MS 3000

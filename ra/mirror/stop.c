@@ -10,11 +10,11 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "base/os/mount.h"
-#include "base/report/moving.h"
-#include "base/report/site_down.h"
+#include "base/mounts/mount.h"
+#include "base/marks/moving.h"
+#include "base/marks/site_down.h"
 #include "base/paths.h"
-#include "base/os/spawn.h"
+#include "base/process/spawn.h"
 #include "vm/running/qemu_proc.h"
 #include "protocol/ipc/ask_daemon.h"
 #include "ra/mirror/mirror.h"

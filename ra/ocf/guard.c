@@ -10,7 +10,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include "base/os/child.h"
+#include "base/process/child.h"
 
 #define EXIT_MS 600	/* Time to print the exit reason and exit, on a busy machine. */
 #define EXIT_SHARE 90	/* With a short time limit, the child still gets this percentage of it. */

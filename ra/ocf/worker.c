@@ -13,9 +13,9 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "base/os/dir.h"
+#include "base/files/dir.h"
 #include "base/paths.h"
-#include "base/os/pidfd.h"
+#include "base/process/pidfd.h"
 #include "base/text/shell.h"
 #include "ra/ocf/ocf.h"
 

@@ -16,7 +16,7 @@
 
 #include "base/os/kernel.h"
 #include "base/paths.h"
-#include "base/report/unit_log.h"
+#include "base/logs/unit_log.h"
 #include "base/text/text.h"
 #include "base/unit_paths.h"
 #include "ra/vm/domain_states.h"

@@ -12,7 +12,7 @@
 
 #include "base/paths.h"
 #include "base/report/move_time.h"
-#include "base/report/moving.h"
+#include "base/marks/moving.h"
 #include "vm/files/file.h"
 #include "vm/running/qemu_proc.h"
 #include "ra/vm/move/forget.h"

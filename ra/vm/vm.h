@@ -8,7 +8,7 @@
 
 #include <libvirt/libvirt.h>
 
-#include "base/report/conditions.h"
+#include "base/ready/conditions.h"
 #include "ra/ocf/guard.h"
 #include "ra/ocf/ocf.h"
 #include "vm/running/live.h"

@@ -2,7 +2,7 @@
 /* A line of mountinfo: mount points are named by users. */
 #include "tests/fuzz/fuzz.h"
 
-#include "base/os/mountinfo.h"
+#include "base/mounts/mountinfo.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {

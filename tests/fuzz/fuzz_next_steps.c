@@ -3,7 +3,7 @@
 #include "tests/fuzz/fuzz.h"
 
 #include "base/conf/duration.h"
-#include "cluster/master/next_steps.h"
+#include "cluster/master/fencing/next_steps.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {

@@ -6,8 +6,8 @@
 #include "tests/fuzz/fuzz.h"
 
 #include "base/job/report.h"
-#include "base/report/hardware.h"
-#include "base/report/snapshot.h"
+#include "base/ready/hardware.h"
+#include "base/ready/snapshot.h"
 
 static void take_hardware(const struct vt_kv *kv)
 {

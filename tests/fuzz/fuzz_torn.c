@@ -2,7 +2,7 @@
 /* A log after a power cut: read in blocks or in lines, it is the same text, without NUL bytes. */
 #include "tests/fuzz/fuzz.h"
 
-#include "base/os/torn.h"
+#include "base/files/torn.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {

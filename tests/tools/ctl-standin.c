@@ -46,7 +46,7 @@
 
 #include <qb/qbloop.h>
 
-#include "base/os/mount.h"
+#include "base/mounts/mount.h"
 #include "base/paths.h"
 #include "base/conf/unitconf.h"
 #include "protocol/ipc/server.h"

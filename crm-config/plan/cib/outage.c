@@ -4,7 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "base/report/pause.h"
+#include "base/ready/pause.h"
 #include "protocol/core/verdict.h"
 #include "crm-config/plan/cib/build_site.h"
 #include "crm-config/plan/cib/element.h"

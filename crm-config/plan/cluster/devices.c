@@ -210,9 +210,10 @@ void config_check_devices(const struct config_facts *f, struct findings *out)
 /* ---- the host's own end ---------------------------------------------------------------------- */
 
 /*
- * This is vmtwind's own rule (cluster/master/end.c). It does not arm a watchdog whose timeout
- * exceeds half of nine tenths of the lease. It feeds the watchdog only as long as that would still
- * fire within those nine tenths, so a host without proof is reset, whether it hangs or is cut off.
+ * This is vmtwind's own rule (cluster/master/fencing/end.c). It does not arm a watchdog whose
+ * timeout exceeds half of nine tenths of the lease. It feeds the watchdog only as long as that
+ * would still fire within those nine tenths, so a host without proof is reset, whether it hangs or
+ * is cut off.
  */
 static bool watchdog_armed(const struct config_facts *f)
 {

@@ -3,7 +3,7 @@
 #include <string.h>
 #include <strings.h>
 
-#include "base/report/ready.h"
+#include "base/ready/ready.h"
 #include "crm-config/plan/cluster/parts.h"
 #include "crm-config/plan/model/model.h"
 

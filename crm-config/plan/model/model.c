@@ -7,8 +7,8 @@
 #include <string.h>
 
 #include "base/conf/conffile.h"
-#include "base/os/dir.h"
-#include "base/os/read_file.h"
+#include "base/files/dir.h"
+#include "base/files/read_file.h"
 #include "base/paths.h"
 #include "base/text/place.h"
 #include "crm-config/plan/model/keys.h"

@@ -5,7 +5,7 @@
  */
 #include <string.h>
 
-#include "base/os/dir.h"
+#include "base/files/dir.h"
 #include "base/conf/witness.h"
 #include "crm-config/plan/safekit/internal.h"
 

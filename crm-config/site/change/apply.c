@@ -11,7 +11,7 @@
 
 #include "base/conf/conffile.h"
 #include "base/conf/digest.h"
-#include "base/os/read_file.h"
+#include "base/files/read_file.h"
 #include "base/text/shell.h"
 #include "base/unit_paths.h"
 #include "crm-config/site/change/files.h"

@@ -6,8 +6,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/os/dir.h"
-#include "base/os/read_file.h"
+#include "base/files/dir.h"
+#include "base/files/read_file.h"
 
 static int read_corosync(struct config_files *in, struct vt_fail *fail)
 {

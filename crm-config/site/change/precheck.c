@@ -11,7 +11,7 @@
 
 #include "base/os/distribution.h"
 #include "base/os/address.h"
-#include "base/os/spawn.h"
+#include "base/process/spawn.h"
 #include "protocol/system/probe.h"
 
 #define PING "/bin/ping"

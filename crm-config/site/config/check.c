@@ -10,7 +10,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "base/os/read_file.h"
+#include "base/files/read_file.h"
 #include "base/text/json.h"
 #include "base/paths.h"
 #include "crm-config/site/config/backups.h"

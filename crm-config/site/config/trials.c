@@ -4,7 +4,7 @@
 
 #include <unistd.h>
 
-#include "base/os/progress_line.h"
+#include "base/text/progress_line.h"
 #include "crm-config/plan/cluster/parts.h"
 #include "vm/trial/start.h"
 #include "vm/trial/unit.h"

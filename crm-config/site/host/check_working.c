@@ -3,7 +3,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "base/os/answer.h"
+#include "base/process/answer.h"
 #include "crm-config/site/host/parts.h"
 #include "vm/definition/kinds.h"
 

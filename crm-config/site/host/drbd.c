@@ -4,7 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/os/mountinfo.h"
+#include "base/mounts/mountinfo.h"
 #include "crm-config/site/host/parts.h"
 
 #define BLANKS " \t\r"

@@ -24,7 +24,7 @@
 
 #include "base/conf/digest.h"
 #include "base/conf/unitconf.h"
-#include "base/report/surroundings.h"
+#include "base/ready/surroundings.h"
 
 #define HOST_VERSION_MAX 64
 #define HOST_CPU_MAX 128

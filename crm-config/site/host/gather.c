@@ -17,7 +17,7 @@
 #include <time.h>
 #include <unistd.h>
 
-#include "base/os/child.h"
+#include "base/process/child.h"
 #include "base/version.h"
 #include "crm-config/site/host/parts.h"
 

@@ -10,8 +10,8 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "base/os/dir.h"
-#include "base/os/read_file.h"
+#include "base/files/dir.h"
+#include "base/files/read_file.h"
 #include "base/text/shell.h"
 #include "crm-config/site/host/parts.h"
 

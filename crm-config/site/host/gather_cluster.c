@@ -8,8 +8,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/os/read_file.h"
-#include "base/os/spawn.h"
+#include "base/files/read_file.h"
+#include "base/process/spawn.h"
 #include "crm-config/site/host/parts.h"
 #include "protocol/ipc/client.h"
 #include "monitoring/status/site.h"

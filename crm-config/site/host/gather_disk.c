@@ -18,8 +18,8 @@
 #include <unistd.h>
 
 #include "crm-config/site/host/parts.h"
-#include "base/os/mount.h"
-#include "base/os/read_file.h"
+#include "base/mounts/mount.h"
+#include "base/files/read_file.h"
 
 #define BLOCK 4096
 #define MOUNTS_MAX (1u << 20)

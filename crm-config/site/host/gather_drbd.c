@@ -15,9 +15,9 @@
 #include <sys/utsname.h>
 #include <unistd.h>
 
-#include "base/os/dir.h"
-#include "base/os/read_file.h"
-#include "base/os/spawn.h"
+#include "base/files/dir.h"
+#include "base/files/read_file.h"
+#include "base/process/spawn.h"
 #include "crm-config/plan/emit/emit.h"
 #include "crm-config/site/host/parts.h"
 

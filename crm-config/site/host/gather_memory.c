@@ -4,7 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/os/dir.h"
+#include "base/files/dir.h"
 #include "crm-config/site/host/parts.h"
 #include "vm/files/memory.h"
 #include "backup/drill/end.h"

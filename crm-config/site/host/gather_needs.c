@@ -13,10 +13,10 @@
 #include <sys/sysinfo.h>
 #include <unistd.h>
 
-#include "base/os/answer.h"
-#include "base/os/dir.h"
-#include "base/os/space.h"
-#include "base/os/read_file.h"
+#include "base/process/answer.h"
+#include "base/files/dir.h"
+#include "base/files/space.h"
+#include "base/files/read_file.h"
 #include "vm/disks/disks.h"
 #include "vm/disks/lacks.h"
 #include "vm/disks/volume.h"

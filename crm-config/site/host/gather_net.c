@@ -12,7 +12,7 @@
 #include <sys/ioctl.h>
 #include <unistd.h>
 
-#include "base/os/read_file.h"
+#include "base/files/read_file.h"
 #include "crm-config/site/host/parts.h"
 #include "protocol/system/nodes.h"
 

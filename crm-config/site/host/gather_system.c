@@ -16,13 +16,13 @@
 
 #include "backup/repository/conf.h"
 #include "base/conf/alertconf.h"
-#include "base/os/dir.h"
+#include "base/files/dir.h"
 #include "base/paths.h"
 #include "base/report/state.h"
 #include "base/conf/conffile.h"
-#include "base/os/read_file.h"
+#include "base/files/read_file.h"
 #include "base/os/senders.h"
-#include "base/os/spawn.h"
+#include "base/process/spawn.h"
 #include "crm-config/site/host/parts.h"
 #include "cluster/pacemaker/tools.h"
 

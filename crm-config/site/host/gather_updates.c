@@ -5,8 +5,8 @@
 #include <unistd.h>
 
 #include "base/os/apt.h"
-#include "base/os/read_file.h"
-#include "base/os/spawn.h"
+#include "base/files/read_file.h"
+#include "base/process/spawn.h"
 #include "crm-config/site/host/updates.h"
 
 #define CONFIG_MS 1500

@@ -17,7 +17,7 @@
 #include "base/text/advice.h"
 #include "vm/inventory/edits.h"
 #include "vm/snapshot/overlays.h"
-#include "base/report/moving.h"
+#include "base/marks/moving.h"
 #include "vm/running/tending.h"
 #include "vm/job/record.h"
 #include "cluster/errand/claim.h"

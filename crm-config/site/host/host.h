@@ -10,8 +10,8 @@
 
 #include "vm/disks/layers.h"
 #include "vm/running/only_copy.h"
-#include "base/report/ready.h"
-#include "base/report/versions.h"
+#include "base/ready/ready.h"
+#include "base/ready/versions.h"
 #include "base/text/domain.h"
 #include "crm-config/plan/cluster/check.h"
 #include "crm-config/site/host/facts.h"

@@ -5,8 +5,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/os/dir.h"
-#include "base/os/mountinfo.h"
+#include "base/files/dir.h"
+#include "base/mounts/mountinfo.h"
 #include "crm-config/site/host/parts.h"
 
 #define CHAINS_MAX 256

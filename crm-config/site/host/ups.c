@@ -5,7 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/os/spawn.h"
+#include "base/process/spawn.h"
 #include "base/paths.h"
 
 #define APCUPSD_DIR "/etc/apcupsd"

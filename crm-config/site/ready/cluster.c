@@ -5,7 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/report/versions.h"
+#include "base/ready/versions.h"
 #include "crm-config/plan/cluster/parts.h"
 #include "cluster/pacemaker/forecast.h"
 #include "cluster/pacemaker/verdict.h"

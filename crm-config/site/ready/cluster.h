@@ -3,7 +3,7 @@
 #ifndef VMTWIN_CRM_CONFIG_SITE_READY_CLUSTER_H
 #define VMTWIN_CRM_CONFIG_SITE_READY_CLUSTER_H
 
-#include "base/report/ready.h"
+#include "base/ready/ready.h"
 #include "crm-config/plan/cluster/check.h"
 #include "cluster/pacemaker/state.h"
 

@@ -8,9 +8,9 @@
 #include <xxhash.h>
 
 #include "base/os/clock.h"
-#include "base/os/read_file.h"
-#include "base/report/pause.h"
-#include "base/report/versions.h"
+#include "base/files/read_file.h"
+#include "base/ready/pause.h"
+#include "base/ready/versions.h"
 #include "base/text/xml.h"
 #include "crm-config/plan/cib/bind.h"
 #include "crm-config/plan/cib/outage.h"

@@ -5,9 +5,9 @@
 
 #include "base/job/run.h"
 #include "base/os/clock.h"
-#include "base/os/spawn.h"
-#include "base/os/stamp.h"
-#include "base/report/run_file.h"
+#include "base/process/spawn.h"
+#include "base/files/stamp.h"
+#include "base/marks/run_file.h"
 #include "cluster/errand/claim.h"
 #include "crm-config/site/ready/tend.h"
 #include "vm/job/record.h"

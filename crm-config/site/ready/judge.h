@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * vmtwin-ready: judges for each unit whether this host could run its VM (base/report/ready.h), with
+ * vmtwin-ready: judges for each unit whether this host could run its VM (base/ready/ready.h), with
  * the code of `vmtwin-config check`, and reports to vmtwind. Only tend.c changes anything.
  *
  *   main.c     what has changed; each part runs in a child, because libvirt or a disk may hang
@@ -17,7 +17,7 @@
 #define VMTWIN_CRM_CONFIG_SITE_READY_JUDGE_H
 
 #include "base/paths.h"
-#include "base/report/ready.h"
+#include "base/ready/ready.h"
 #include "base/conf/unitconf.h"
 #include "cluster/pacemaker/state.h"
 

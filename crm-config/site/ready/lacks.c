@@ -11,7 +11,7 @@
 #include <time.h>
 #include <unistd.h>
 
-#include "base/os/read_file.h"
+#include "base/files/read_file.h"
 #include "base/paths.h"
 #include "base/text/shell.h"
 #include "base/text/xml.h"

@@ -6,7 +6,7 @@
  *
  * vmtwind sends: round (a number), host, hurry (1: somebody waits for the verdict), and users (1:
  * check who else uses the units' files). It gets a packet for each unit after each round, and at
- * least every minute: round, unit, users, file (its digest), and the keys of base/report/ready.h.
+ * least every minute: round, unit, users, file (its digest), and the keys of base/ready/ready.h.
  */
 #include <errno.h>
 #include <fcntl.h>
@@ -23,16 +23,16 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include "base/os/child.h"
-#include "base/os/space.h"
+#include "base/process/child.h"
+#include "base/files/space.h"
 #include "base/os/distribution.h"
 #include "base/text/shell.h"
 #include "base/os/clock.h"
 #include "base/conf/digest.h"
-#include "base/os/dir.h"
-#include "base/os/read_file.h"
-#include "base/os/stamp.h"
-#include "base/report/conditions.h"
+#include "base/files/dir.h"
+#include "base/files/read_file.h"
+#include "base/files/stamp.h"
+#include "base/ready/conditions.h"
 #include "crm-config/site/ready/judge.h"
 #include "crm-config/site/ready/lacks.h"
 #include "crm-config/site/ready/memory.h"

@@ -5,7 +5,7 @@
 #include <stdio.h>
 #include <sys/param.h>
 
-#include "base/os/dir.h"
+#include "base/files/dir.h"
 #include "base/paths.h"
 #include "crm-config/site/host/parts.h"
 

@@ -9,8 +9,8 @@
 #include <sys/param.h>
 
 #include "base/os/clock.h"
-#include "base/os/read_file.h"
-#include "base/os/stamp.h"
+#include "base/files/read_file.h"
+#include "base/files/stamp.h"
 #include "base/text/shell.h"
 #include "base/text/text.h"
 #include "base/version.h"

@@ -5,8 +5,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/os/dir.h"
-#include "base/os/read_file.h"
+#include "base/files/dir.h"
+#include "base/files/read_file.h"
 #include "base/paths.h"
 #include "crm-config/site/host/parts.h"
 #include "vm/trial/start.h"

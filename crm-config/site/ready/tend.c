@@ -3,7 +3,7 @@
 
 #include <unistd.h>
 
-#include "base/report/moving.h"
+#include "base/marks/moving.h"
 #include "base/text/shell.h"
 #include "protocol/ipc/ask_worker.h"
 #include "vm/disks/volume.h"
@@ -12,7 +12,7 @@
 #include "vm/unit/saved_memory.h"
 #include "vm/running/tending.h"
 #include "base/os/domain_files.h"
-#include "base/report/unit_log.h"
+#include "base/logs/unit_log.h"
 #include "base/unit_paths.h"
 #include "vm/inventory/edits.h"
 #include "vm/definition/portable.h"

@@ -6,10 +6,10 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include "base/os/child.h"
-#include "base/os/stamp.h"
-#include "base/report/moving.h"
-#include "base/report/site_down.h"
+#include "base/process/child.h"
+#include "base/files/stamp.h"
+#include "base/marks/moving.h"
+#include "base/marks/site_down.h"
 #include "vm/trial/start.h"
 #include "vm/trial/unit.h"
 

@@ -4,7 +4,7 @@
 
 #include "base/os/address.h"
 #include "base/conf/unitfile.h"
-#include "base/os/read_file.h"
+#include "base/files/read_file.h"
 #include "base/version.h"
 #include "crm-config/site/setup/setup.h"
 #include "protocol/system/probe.h"

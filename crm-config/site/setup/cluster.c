@@ -3,7 +3,7 @@
 #include <stdlib.h>
 
 #include "base/conf/unitfile.h"
-#include "base/os/read_file.h"
+#include "base/files/read_file.h"
 #include "crm-config/site/change/apply.h"
 #include "crm-config/site/setup/setup.h"
 #include "cluster/pacemaker/ask.h"

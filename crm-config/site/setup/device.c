@@ -7,7 +7,7 @@
 #include <glib.h>
 #include <unistd.h>
 
-#include "base/os/read_file.h"
+#include "base/files/read_file.h"
 #include "base/text/base64.h"
 #include "base/version.h"
 #include "crm-config/site/setup/setup.h"

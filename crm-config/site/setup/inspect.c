@@ -5,7 +5,7 @@
 
 #include "base/os/address.h"
 #include "base/conf/digest.h"
-#include "base/os/read_file.h"
+#include "base/files/read_file.h"
 #include "crm-config/plan/cib/read.h"
 #include "crm-config/site/host/parts.h"
 #include "crm-config/site/setup/setup.h"

@@ -5,8 +5,8 @@
  */
 #include <unistd.h>
 
-#include "base/os/dir.h"
-#include "base/os/read_file.h"
+#include "base/files/dir.h"
+#include "base/files/read_file.h"
 #include "base/text/shell.h"
 #include "base/version.h"
 #include "crm-config/site/setup/setup.h"

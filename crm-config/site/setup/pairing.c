@@ -10,7 +10,7 @@
 #include <gnutls/crypto.h>
 #include <unistd.h>
 
-#include "base/os/read_file.h"
+#include "base/files/read_file.h"
 #include "base/text/shell.h"
 #include "crm-config/site/setup/setup.h"
 #include "protocol/link/link.h"

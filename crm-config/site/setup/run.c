@@ -5,9 +5,9 @@
 #include <stdlib.h>
 #include <unistd.h>
 
-#include "base/os/lock.h"
-#include "base/os/read_file.h"
-#include "base/os/replace.h"
+#include "base/files/lock.h"
+#include "base/files/read_file.h"
+#include "base/files/replace.h"
 #include "crm-config/site/setup/setup.h"
 #include "cluster/errand/ask.h"
 #include "vm/unit/dirs.h"

@@ -36,7 +36,7 @@
 
 #include "base/conf/hostconf.h"
 #include "base/paths.h"
-#include "base/os/spawn.h"
+#include "base/process/spawn.h"
 #include "crm-config/plan/cib/cib.h"
 #include "crm-config/site/host/host.h"
 #include "crm-config/plan/model/model.h"

@@ -6,7 +6,7 @@
 #include <unistd.h>
 
 #include "base/conf/unitfile.h"
-#include "base/os/read_file.h"
+#include "base/files/read_file.h"
 #include "crm-config/site/setup/setup.h"
 
 #define HOSTS_FILE "/etc/hosts"

@@ -7,7 +7,7 @@
 #include <poll.h>
 #include <syslog.h>
 
-#include "base/report/site_down.h"
+#include "base/marks/site_down.h"
 #include "crm-config/site/setup/setup.h"
 
 #define GOES_OFF_MS 60000

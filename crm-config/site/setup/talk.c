@@ -4,7 +4,7 @@
 #include <stdlib.h>
 #include <unistd.h>
 
-#include "base/os/read_file.h"
+#include "base/files/read_file.h"
 #include "base/text/question.h"
 #include "base/text/text.h"
 #include "crm-config/site/setup/setup.h"

@@ -8,7 +8,7 @@
 
 #include "base/os/boot_id.h"
 #include "base/paths.h"
-#include "base/report/running.h"
+#include "base/ready/running.h"
 #include "protocol/core/verdict.h"
 #include "crm-config/site/setup/setup.h"
 #include "cluster/pacemaker/change.h"

@@ -4,7 +4,7 @@
  * moment, so these are shortened first, and lengthened last.
  */
 #include "base/conf/unitfile.h"
-#include "base/os/read_file.h"
+#include "base/files/read_file.h"
 #include "base/text/shell.h"
 #include "crm-config/site/setup/setup.h"
 

@@ -6,7 +6,7 @@
 #include <stdlib.h>
 #include <sys/stat.h>
 
-#include "base/os/replace.h"
+#include "base/files/replace.h"
 #include "crm-config/site/setup/setup.h"
 
 #define NO_UPS "neither NUT nor apcupsd watches a UPS"

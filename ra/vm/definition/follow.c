@@ -18,7 +18,7 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
-#include "base/os/child.h"
+#include "base/process/child.h"
 #include "ra/vm/definition/definition.h"
 #include "vm/disks/disks.h"
 #include "vm/files/file.h"

@@ -7,8 +7,8 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "base/report/moving.h"
-#include "base/os/replace.h"
+#include "base/marks/moving.h"
+#include "base/files/replace.h"
 #include "vm/files/file.h"
 #include "vm/unit/saved_memory.h"
 #include "ra/vm/history/history.h"

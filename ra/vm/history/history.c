@@ -10,7 +10,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "base/os/replace.h"
+#include "base/files/replace.h"
 #include "base/conf/trust.h"
 #include "vm/files/file.h"
 #include "vm/definition/portable.h"

@@ -8,7 +8,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "base/os/replace.h"
+#include "base/files/replace.h"
 #include "base/text/xml.h"
 #include "vm/files/file.h"
 #include "ra/vm/history/history.h"

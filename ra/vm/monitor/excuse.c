@@ -4,8 +4,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/os/spawn.h"
-#include "base/report/run_file.h"
+#include "base/process/spawn.h"
+#include "base/marks/run_file.h"
 #include "base/text/shell.h"
 #include "cluster/pacemaker/tools.h"
 

@@ -8,10 +8,10 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "base/report/moving.h"
-#include "base/report/site_down.h"
-#include "base/report/vmguard.h"
-#include "base/os/spawn.h"
+#include "base/marks/moving.h"
+#include "base/marks/site_down.h"
+#include "base/marks/vmguard.h"
+#include "base/process/spawn.h"
 #include "base/paths.h"
 #include "base/text/shell.h"
 #include "vm/running/quiesce.h"

@@ -15,7 +15,7 @@
 #include <unistd.h>
 
 #include "base/paths.h"
-#include "base/os/pidfd.h"
+#include "base/process/pidfd.h"
 #include "vm/files/file.h"
 #include "ra/vm/definition/follow.h"
 #include "ra/vm/definition/settle.h"

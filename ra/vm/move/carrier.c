@@ -9,7 +9,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include "base/os/child.h"
+#include "base/process/child.h"
 #include "base/os/clock.h"
 #include "base/paths.h"
 #include "protocol/ipc/ask_worker.h"

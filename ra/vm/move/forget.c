@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "ra/vm/move/forget.h"
 
-#include "base/report/run_file.h"
+#include "base/marks/run_file.h"
 #include "cluster/pacemaker/history.h"
 
 #define SUFFIX ".history"

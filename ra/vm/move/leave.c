@@ -11,8 +11,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/report/moving.h"
-#include "base/report/stopping.h"
+#include "base/marks/moving.h"
+#include "base/marks/stopping.h"
 #include "base/text/advice.h"
 #include "vm/disks/volume.h"
 #include "vm/running/arrival.h"

@@ -6,7 +6,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "base/os/dir.h"
+#include "base/files/dir.h"
 #include "vm/running/qemu_proc.h"
 
 /* The byte that QEMU locks for its permission to write: 100 plus the permission's bit. */

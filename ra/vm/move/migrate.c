@@ -14,13 +14,13 @@
 #include <sys/mman.h>
 #include <unistd.h>
 
-#include "base/os/child.h"
+#include "base/process/child.h"
 #include "base/os/distribution.h"
-#include "base/os/pidfd.h"
+#include "base/process/pidfd.h"
 #include "base/report/move_time.h"
-#include "base/report/moving.h"
-#include "base/report/site_down.h"
-#include "base/report/stopping.h"
+#include "base/marks/moving.h"
+#include "base/marks/site_down.h"
+#include "base/marks/stopping.h"
 #include "ra/vm/move/barred.h"
 #include "ra/vm/move/carrier.h"
 #include "ra/vm/move/progress.h"

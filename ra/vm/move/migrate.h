@@ -9,8 +9,8 @@
 
 struct vm_migration {
 	const char *to;	 /* the other host */
-	int handle;	 /* of base/report/moving.h */
-	int waits;	 /* of base/report/stopping.h, if something may wait for the end; else -1 */
+	int handle;	 /* of base/marks/moving.h */
+	int waits;	 /* of base/marks/stopping.h, if something may wait for the end; else -1 */
 	uint64_t end_ns; /* the deadline, by CLOCK_BOOTTIME */
 	const char *limit; /* what sets that end: "the time that ..." */
 	/* Is called periodically during a long move, and may bring end_ns forward. May be NULL. */

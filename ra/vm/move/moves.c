@@ -10,9 +10,9 @@
 #include <sys/param.h>
 #include <unistd.h>
 
-#include "base/report/moving.h"
+#include "base/marks/moving.h"
 #include "base/paths.h"
-#include "base/report/stopping.h"
+#include "base/marks/stopping.h"
 #include "base/text/shell.h"
 #include "base/text/xml.h"
 #include "protocol/core/core.h"

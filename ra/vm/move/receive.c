@@ -9,8 +9,8 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "base/report/moving.h"
-#include "base/os/spawn.h"
+#include "base/marks/moving.h"
+#include "base/process/spawn.h"
 #include "base/text/shell.h"
 #include "vm/running/connect.h"
 #include "vm/running/arrival.h"

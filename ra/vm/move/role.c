@@ -5,9 +5,9 @@
 #include <poll.h>
 #include <string.h>
 
-#include "base/report/moving.h"
+#include "base/marks/moving.h"
 #include "base/paths.h"
-#include "base/report/stopping.h"
+#include "base/marks/stopping.h"
 #include "vm/running/qemu_proc.h"
 #include "protocol/ipc/ask_worker.h"
 #include "protocol/ipc/client.h"

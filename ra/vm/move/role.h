@@ -51,8 +51,8 @@ void vm_role_end_stale(const struct vm *vm);
 int vm_role_give(const struct vm *vm, int limit_ms, struct vt_fail *fail);
 /*
  * Takes the unit's move lock, waiting at most limit_ms while another agent moves the VM. That move
- * is cancelled after cancel_after_ms, or when waits (a handle of base/report/stopping.h, or -1) is
- * hurried. Returns a handle of base/report/moving.h, which holds the lock until it is closed, or a
+ * is cancelled after cancel_after_ms, or when waits (a handle of base/marks/stopping.h, or -1) is
+ * hurried. Returns a handle of base/marks/moving.h, which holds the lock until it is closed, or a
  * negative errno with fail filled (-EBUSY on timeout).
  */
 int vm_role_lock_move(const struct vm *vm, int waits, int cancel_after_ms, int limit_ms,

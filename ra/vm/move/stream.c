@@ -8,7 +8,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "base/os/read_file.h"
+#include "base/files/read_file.h"
 #include "vm/running/qemu_proc.h"
 
 /* libvirt's profiles for AppArmor let a QEMU make /run/libvirt/ANY/ANY.tunnelmigrate.dest.DOMAIN,

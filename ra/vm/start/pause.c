@@ -4,7 +4,7 @@
 #include <poll.h>
 
 #include "base/paths.h"
-#include "base/report/stopping.h"
+#include "base/marks/stopping.h"
 
 #define POLL_MS 200
 

@@ -9,7 +9,7 @@
 
 struct vm_shutdown_limits {
 	int limit_ms; /* for the whole shutdown */
-	int shown;    /* the stop's handle of base/report/stopping.h */
+	int shown;    /* the stop's handle of base/marks/stopping.h */
 	/* Is called every second. Returns true, with the reason in fail, to end the wait. */
 	bool (*give_up)(const struct vm *vm, const struct vm_shutdown_limits *p,
 			struct vt_fail *fail);

@@ -10,8 +10,8 @@
 #include <string.h>
 #include <sys/param.h>
 
-#include "base/os/mount.h"
-#include "base/report/stopping.h"
+#include "base/mounts/mount.h"
+#include "base/marks/stopping.h"
 #include "protocol/ipc/client.h"
 #include "vm/running/quiesce.h"
 #include "vm/running/qemu_proc.h"

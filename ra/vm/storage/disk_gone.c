@@ -10,10 +10,10 @@
 #include <sys/statfs.h>
 #include <unistd.h>
 
-#include "base/os/child.h"
-#include "base/os/dir.h"
-#include "base/os/mount.h"
-#include "base/os/mountinfo.h"
+#include "base/process/child.h"
+#include "base/files/dir.h"
+#include "base/mounts/mount.h"
+#include "base/mounts/mountinfo.h"
 #include "protocol/ipc/ask_worker.h"
 #include "protocol/ipc/client.h"
 #include "vm/running/qemu_proc.h"

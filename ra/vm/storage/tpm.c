@@ -4,7 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/os/mount.h"
+#include "base/mounts/mount.h"
 #include "vm/files/tpm.h"
 #include "vm/definition/definition.h"
 

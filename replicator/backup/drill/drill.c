@@ -10,9 +10,9 @@
 #include <sys/mman.h>
 #include <sys/stat.h>
 
-#include "base/os/child.h"
-#include "base/os/pidfd.h"
-#include "base/os/progress_line.h"
+#include "base/process/child.h"
+#include "base/process/pidfd.h"
+#include "base/text/progress_line.h"
 #include "backup/drill/internal.h"
 #include "backup/drill/rules.h"
 

@@ -3,7 +3,7 @@
 #ifndef VMTWIN_BACKUP_DRILL_DRILL_H
 #define VMTWIN_BACKUP_DRILL_DRILL_H
 
-#include "base/report/outcome.h"
+#include "base/marks/outcome.h"
 
 #define DRILL_KEEP_S (24 * 3600)
 

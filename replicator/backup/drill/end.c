@@ -9,8 +9,8 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "base/os/stamp.h"
-#include "base/report/task.h"
+#include "base/files/stamp.h"
+#include "base/marks/task.h"
 #include "vm/files/memory.h"
 #include "vm/running/qemu_proc.h"
 
@@ -82,7 +82,7 @@ bool drill_end(const char *unit, const char *why)
 
 /*
  * Calls `visit` for each unit that has had a drill since this host booted, according to the files
- * of base/report/task.h.
+ * of base/marks/task.h.
  */
 static void visit_units(void (*visit)(const char *unit, void *ctx), void *ctx)
 {

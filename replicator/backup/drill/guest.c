@@ -8,7 +8,7 @@
 #include <stdlib.h>
 #include <unistd.h>
 
-#include "base/os/space.h"
+#include "base/files/space.h"
 #include "backup/drill/internal.h"
 #include "backup/drill/rules.h"
 #include "vm/trial/record.h"

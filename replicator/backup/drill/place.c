@@ -7,9 +7,9 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "base/os/dir.h"
-#include "base/os/mount.h"
-#include "base/report/task.h"
+#include "base/files/dir.h"
+#include "base/mounts/mount.h"
+#include "base/marks/task.h"
 #include "vm/files/tpm.h"
 #include "backup/drill/end.h"
 #include "vm/trial/copy.h"

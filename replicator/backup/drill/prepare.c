@@ -11,7 +11,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "base/os/spawn.h"
+#include "base/process/spawn.h"
 #include "vm/files/file.h"
 #include "vm/disks/lacks.h"
 #include "vm/files/memory.h"

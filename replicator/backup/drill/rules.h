@@ -3,8 +3,8 @@
 #ifndef VMTWIN_BACKUP_DRILL_RULES_H
 #define VMTWIN_BACKUP_DRILL_RULES_H
 
-#include "base/os/space.h"
-#include "base/report/outcome.h"
+#include "base/files/space.h"
+#include "base/marks/outcome.h"
 #include "vm/disks/layers.h"
 
 enum drill_use {

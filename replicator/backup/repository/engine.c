@@ -19,9 +19,9 @@
 
 #include "backup/repository/files.h"
 #include "backup/repository/internal.h"
-#include "base/os/dir.h"
-#include "base/os/pidfd.h"
-#include "base/os/spawn.h"
+#include "base/files/dir.h"
+#include "base/process/pidfd.h"
+#include "base/process/spawn.h"
 #include "base/paths.h"
 #include "base/text/shell.h"
 #include "base/text/text.h"

@@ -9,7 +9,7 @@
 #include "backup/repository/save.h"
 #include "backup/segments/join.h"
 #include "backup/segments/unpack.h"
-#include "base/os/spawn.h"
+#include "base/process/spawn.h"
 #include "base/paths.h"
 #include "base/text/shell.h"
 

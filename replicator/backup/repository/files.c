@@ -10,8 +10,8 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "base/os/dir.h"
-#include "base/os/spawn.h"
+#include "base/files/dir.h"
+#include "base/process/spawn.h"
 #include "base/text/shell.h"
 
 #define COPY_MS (3600 * 1000)

@@ -12,8 +12,8 @@
 #include "backup/repository/internal.h"
 #include "backup/repository/save.h"
 #include "backup/segments/join.h"
-#include "base/os/mount.h"
-#include "base/os/spawn.h"
+#include "base/mounts/mount.h"
+#include "base/process/spawn.h"
 #include "base/text/shell.h"
 
 static void unmount_all(const char *at)

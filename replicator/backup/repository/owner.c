@@ -6,12 +6,12 @@
 #include <sys/stat.h>
 
 #include "backup/repository/internal.h"
-#include "base/os/read_file.h"
-#include "base/os/replace.h"
-#include "base/os/spawn.h"
+#include "base/files/read_file.h"
+#include "base/files/replace.h"
+#include "base/process/spawn.h"
 #include "base/os/domain_files.h"
 #include "base/paths.h"
-#include "base/report/outcome.h"
+#include "base/marks/outcome.h"
 #include "base/text/shell.h"
 #include "vm/definition/definition.h"
 #include "vm/files/file.h"

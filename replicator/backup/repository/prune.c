@@ -6,7 +6,7 @@
 #include "backup/repository/internal.h"
 #include "backup/repository/roll.h"
 #include "backup/repository/save.h"
-#include "base/os/spawn.h"
+#include "base/process/spawn.h"
 #include "base/text/shell.h"
 
 /* With the second --force borg does not open the archive, and leaves its chunks as orphans. */

@@ -8,7 +8,7 @@
 
 #include "backup/repository/files.h"
 #include "backup/repository/internal.h"
-#include "base/os/spawn.h"
+#include "base/process/spawn.h"
 #include "base/paths.h"
 #include "base/text/shell.h"
 

@@ -6,7 +6,7 @@
 #include <unistd.h>
 
 #include "backup/repository/internal.h"
-#include "base/os/spawn.h"
+#include "base/process/spawn.h"
 #include "base/paths.h"
 #include "base/text/shell.h"
 

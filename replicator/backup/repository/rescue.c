@@ -12,8 +12,8 @@
 #include <unistd.h>
 
 #include "backup/repository/files.h"
-#include "base/os/dir.h"
-#include "base/os/spawn.h"
+#include "base/files/dir.h"
+#include "base/process/spawn.h"
 #include "base/text/shell.h"
 #include "vm/unit/dirs.h"
 

@@ -5,9 +5,9 @@
 #include <glib.h>
 
 #include "backup/repository/save.h"
-#include "base/os/replace.h"
+#include "base/files/replace.h"
 #include "base/paths.h"
-#include "base/report/outcome.h"
+#include "base/marks/outcome.h"
 #include "base/text/json_read.h"
 #include "base/text/shell.h"
 

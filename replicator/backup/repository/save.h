@@ -12,7 +12,7 @@
 
 #include "backup/repository/repository.h"
 #include "base/paths.h"
-#include "base/report/outcome.h"
+#include "base/marks/outcome.h"
 
 /* The way out of a repository that cannot be repaired. */
 #define BACKUP_BEGIN_ANEW                                                                        \

@@ -11,8 +11,8 @@
 
 #include "backup/repository/internal.h"
 #include "backup/repository/save.h"
-#include "base/os/read_file.h"
-#include "base/os/spawn.h"
+#include "base/files/read_file.h"
+#include "base/process/spawn.h"
 #include "base/paths.h"
 #include "base/text/shell.h"
 

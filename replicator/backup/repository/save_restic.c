@@ -10,7 +10,7 @@
 
 #include "backup/repository/internal.h"
 #include "backup/repository/save.h"
-#include "base/os/spawn.h"
+#include "base/process/spawn.h"
 #include "base/text/shell.h"
 
 #define AGAIN_MS 2000

@@ -4,7 +4,7 @@
 #include <sys/param.h>
 
 #include "backup/repository/save.h"
-#include "base/os/stamp.h"
+#include "base/files/stamp.h"
 
 #define DAY_S 86400
 #define SMALL_BYTES (4ULL << 30)

@@ -13,10 +13,10 @@
 #include "backup/repository/roll.h"
 #include "backup/repository/save.h"
 #include "base/os/boot_id.h"
-#include "base/os/lock.h"
-#include "base/os/read_file.h"
-#include "base/os/replace.h"
-#include "base/os/spawn.h"
+#include "base/files/lock.h"
+#include "base/files/read_file.h"
+#include "base/files/replace.h"
+#include "base/process/spawn.h"
 #include "base/paths.h"
 
 #define CACHE_IN_USE "in-use" /* a file that contains the boot id */

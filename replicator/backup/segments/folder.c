@@ -7,8 +7,8 @@
 #include <string.h>
 #include <sys/stat.h>
 
-#include "base/os/read_file.h"
-#include "base/os/spawn.h"
+#include "base/files/read_file.h"
+#include "base/process/spawn.h"
 #include "base/text/shell.h"
 
 GArray *folder_read_list(const char *backup, struct vt_fail *fail)

@@ -9,8 +9,8 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "base/os/replace.h"
-#include "base/os/spawn.h"
+#include "base/files/replace.h"
+#include "base/process/spawn.h"
 #include "base/text/shell.h"
 #include "vm/disks/restoring.h"
 

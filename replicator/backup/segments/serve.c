@@ -11,7 +11,7 @@
 #include <sys/prctl.h>
 #include <unistd.h>
 
-#include "base/os/child.h"
+#include "base/process/child.h"
 
 #define FOR_EVER_S 1e9
 #define END_MS 3000

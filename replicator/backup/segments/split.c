@@ -14,7 +14,7 @@
 #include <unistd.h>
 
 #include "backup/segments/serve.h"
-#include "base/os/child.h"
+#include "base/process/child.h"
 #include "base/text/shell.h"
 
 #define IN_FILES "/" SEGMENTS_FILES "/"

@@ -12,7 +12,7 @@
 #include <unistd.h>
 
 #include "backup/view/internal.h"
-#include "base/os/child.h"
+#include "base/process/child.h"
 
 #define FOR_EVER_S 1e9
 #define REST_MIN_NS 2000000u /* shorter rests are added up */

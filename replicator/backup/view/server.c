@@ -16,7 +16,7 @@
 #include <sys/syscall.h>
 #include <unistd.h>
 
-#include "base/os/passed_fd.h"
+#include "base/process/passed_fd.h"
 #include "base/paths.h"
 #include "base/text/advice.h"
 #include "protocol/ipc/ask_worker.h"

@@ -17,8 +17,8 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include "base/os/child.h"
-#include "base/os/dir.h"
+#include "base/process/child.h"
+#include "base/files/dir.h"
 #include "base/paths.h"
 #include "backup/view/internal.h"
 

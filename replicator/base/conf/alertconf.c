@@ -12,7 +12,7 @@
 #include <xxhash.h>
 
 #include "base/conf/key.h"
-#include "base/os/read_file.h"
+#include "base/files/read_file.h"
 #include "base/text/nearest.h"
 
 #define PATIENCE_MIN_S 10

@@ -13,7 +13,7 @@
 #include "base/text/nearest.h"
 #include "base/paths.h"
 #include "base/conf/timing.h"
-#include "base/os/read_file.h"
+#include "base/files/read_file.h"
 
 enum key {
 	K_WITNESS,

@@ -5,7 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/os/dir.h"
+#include "base/files/dir.h"
 
 #define LETTERS "abcdefghijklmnopqrstuvwxyz"
 #define SEPARATORS " ,;"

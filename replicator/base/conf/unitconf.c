@@ -11,10 +11,10 @@
 #include <strings.h>
 #include <unistd.h>
 
-#include "base/os/dir.h"
-#include "base/os/read_file.h"
+#include "base/files/dir.h"
+#include "base/files/read_file.h"
 #include "base/conf/key.h"
-#include "base/os/replace.h"
+#include "base/files/replace.h"
 #include "base/text/nearest.h"
 #include "base/text/place.h"
 #include "base/unit_paths.h"

@@ -9,13 +9,13 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "base/os/lock.h"
-#include "base/os/replace.h"
+#include "base/files/lock.h"
+#include "base/files/replace.h"
 #include "base/text/place.h"
 #include "base/text/text.h"
 #include "base/conf/plain.h"
 #include "base/conf/unitconf.h"
-#include "base/os/read_file.h"
+#include "base/files/read_file.h"
 #include "base/unit_paths.h"
 
 #define LOCK_MS 5000

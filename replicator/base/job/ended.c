@@ -8,8 +8,8 @@
 #include <unistd.h>
 
 #include "base/os/clock.h"
-#include "base/os/dir.h"
-#include "base/os/replace.h"
+#include "base/files/dir.h"
+#include "base/files/replace.h"
 #include "base/text/shell.h"
 #include "base/text/text.h"
 

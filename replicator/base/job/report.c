@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include "base/report/unit_log.h"
+#include "base/logs/unit_log.h"
 #include "base/text/advice.h"
 #include "base/text/shell.h"
 #include "base/text/text.h"

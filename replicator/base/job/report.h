@@ -8,7 +8,7 @@
 #include "base/conf/unitconf.h"
 #include "base/data/kv.h"
 #include "base/job/kinds.h"
-#include "base/report/snapshot.h"
+#include "base/ready/snapshot.h"
 
 #define VT_JOB_COMMAND 400
 #define VT_JOB_TEXT 1200

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "base/os/boot_id.h"
 
-#include "base/os/read_file.h"
+#include "base/files/read_file.h"
 
 int vt_boot_id(char out[VT_BOOT_ID_TEXT], struct vt_fail *fail)
 {

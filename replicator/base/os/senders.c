@@ -10,7 +10,7 @@
 #include <unistd.h>
 
 #include "base/os/distribution.h"
-#include "base/os/spawn.h"
+#include "base/process/spawn.h"
 
 #define POSTCONF "/usr/sbin/postconf"
 #define EXIM_UNDELIVERABLE 2

@@ -6,8 +6,8 @@
 #include <stdlib.h>
 #include <sys/stat.h>
 
-#include "base/os/read_file.h"
-#include "base/os/replace.h"
+#include "base/files/read_file.h"
+#include "base/files/replace.h"
 #include "base/paths.h"
 
 #define AROUND_S 2 /* for the other host to start its QEMU, and for the hand-over */

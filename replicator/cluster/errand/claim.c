@@ -7,7 +7,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "base/os/stamp.h"
+#include "base/files/stamp.h"
 #include "base/text/advice.h"
 
 #define JOIN_MS 30000 /* corosync does nothing while it forms a ring */

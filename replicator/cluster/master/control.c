@@ -12,13 +12,13 @@
 #include <string.h>
 
 #include "base/paths.h"
-#include "cluster/master/attach.h"
+#include "cluster/master/units/attach.h"
 #include "cluster/master/control.h"
-#include "cluster/master/fence_agent.h"
-#include "cluster/master/missing.h"
-#include "cluster/master/status.h"
-#include "cluster/master/unit.h"
-#include "cluster/master/worker.h"
+#include "cluster/master/fencing/fence_agent.h"
+#include "cluster/master/fencing/missing.h"
+#include "cluster/master/reports/status.h"
+#include "cluster/master/units/unit.h"
+#include "cluster/master/units/worker.h"
 #include "protocol/ipc/server.h"
 
 #define MASTER_REQUESTS_MAX 64		/* further requests are answered -EBUSY */

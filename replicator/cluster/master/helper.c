@@ -12,7 +12,7 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
-#include "base/os/spawn.h"
+#include "base/process/spawn.h"
 #include "cluster/master/helper.h"
 
 static void unhear(struct master *m, struct master_helper *h)

@@ -7,14 +7,14 @@
 #include <stdlib.h>
 #include <sys/wait.h>
 
-#include "base/os/spawn.h"
-#include "cluster/master/fencer.h"
+#include "base/process/spawn.h"
+#include "cluster/master/fencing/fencer.h"
 #include "cluster/master/jobs.h"
 #include "cluster/master/master.h"
-#include "cluster/master/nodes.h"
-#include "cluster/master/ready.h"
-#include "cluster/master/unit.h"
-#include "cluster/master/witness.h"
+#include "cluster/master/membership/nodes.h"
+#include "cluster/master/units/ready.h"
+#include "cluster/master/units/unit.h"
+#include "cluster/master/fencing/witness.h"
 
 struct master_job {
 	struct master_job *next;

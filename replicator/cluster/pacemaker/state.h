@@ -9,7 +9,7 @@
 #include <libxml/tree.h>
 #include <stdbool.h>
 
-#include "base/report/update.h"
+#include "base/marks/update.h"
 
 #define PACEMAKER_NAME_MAX 256
 #define PACEMAKER_NODES_MAX 16

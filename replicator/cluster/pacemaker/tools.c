@@ -6,7 +6,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "base/report/versions.h"
+#include "base/ready/versions.h"
 
 #define OUTPUT_MAX (16 << 20)
 #define RECONNECT_MS 3000

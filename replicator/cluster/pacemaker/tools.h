@@ -17,7 +17,7 @@
 #include <errno.h>
 
 #include "base/log.h"
-#include "base/os/spawn.h"
+#include "base/process/spawn.h"
 
 #define ATTRD_UPDATER "/usr/sbin/attrd_updater"
 #define CIBADMIN "/usr/sbin/cibadmin"

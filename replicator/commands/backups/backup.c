@@ -9,7 +9,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "base/os/dir.h"
+#include "base/files/dir.h"
 #include "base/text/advice.h"
 #include "base/unit_paths.h"
 #include "commands/job/gate.h"

@@ -8,9 +8,9 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include "base/os/child.h"
-#include "base/os/dir.h"
-#include "base/report/task.h"
+#include "base/process/child.h"
+#include "base/files/dir.h"
+#include "base/marks/task.h"
 #include "base/unit_paths.h"
 #include "commands/backups/backup.h"
 

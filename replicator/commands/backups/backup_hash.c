@@ -6,8 +6,8 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "base/os/lock.h"
-#include "base/report/run_file.h"
+#include "base/files/lock.h"
+#include "base/marks/run_file.h"
 #include "base/text/text.h"
 #include "commands/backups/backup.h"
 

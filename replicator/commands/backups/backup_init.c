@@ -4,8 +4,8 @@
 #include <unistd.h>
 
 #include "base/conf/unitfile.h"
-#include "base/os/read_file.h"
-#include "base/os/replace.h"
+#include "base/files/read_file.h"
+#include "base/files/replace.h"
 #include "base/text/question.h"
 #include "commands/backups/backup.h"
 #include "commands/settings/share.h"

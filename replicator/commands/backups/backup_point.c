@@ -9,8 +9,8 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "base/os/read_file.h"
-#include "base/os/replace.h"
+#include "base/files/read_file.h"
+#include "base/files/replace.h"
 #include "base/unit_paths.h"
 #include "vm/files/file.h"
 #include "vm/running/secrets.h"

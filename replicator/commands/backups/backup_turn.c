@@ -8,7 +8,7 @@
 #include <signal.h>
 #include <string.h>
 
-#include "base/report/task.h"
+#include "base/marks/task.h"
 #include "commands/backups/backup.h"
 #include "commands/job/ask.h"
 

@@ -5,7 +5,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "base/report/task.h"
+#include "base/marks/task.h"
 #include "commands/backups/backup.h"
 
 #define NAME_POLL_MS 50

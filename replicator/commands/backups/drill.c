@@ -9,8 +9,8 @@
 #include <unistd.h>
 
 #include "base/conf/quantity.h"
-#include "base/os/dir.h"
-#include "base/report/task.h"
+#include "base/files/dir.h"
+#include "base/marks/task.h"
 #include "base/text/shell.h"
 #include "commands/failure/fork.h"
 #include "backup/drill/drill.h"

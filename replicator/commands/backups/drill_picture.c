@@ -4,7 +4,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "base/report/outcome.h"
+#include "base/marks/outcome.h"
 #include "base/text/base64.h"
 #include "commands/job/job.h"
 

@@ -9,7 +9,7 @@
 #include <stdlib.h>
 
 #include "base/paths.h"
-#include "base/report/moving.h"
+#include "base/marks/moving.h"
 #include "vm/running/connect.h"
 #include "vm/running/domain.h"
 #include "vm/running/guest_agent.h"

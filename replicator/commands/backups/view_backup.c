@@ -21,8 +21,8 @@
 #include <unistd.h>
 
 #include "base/conf/conffile.h"
-#include "base/os/dir.h"
-#include "base/os/read_file.h"
+#include "base/files/dir.h"
+#include "base/files/read_file.h"
 #include "base/paths.h"
 #include "commands/job/copy_disk.h"
 #include "vm/disks/layers.h"

@@ -6,7 +6,7 @@
 #include <errno.h>
 #include <sys/stat.h>
 
-#include "base/os/replace.h"
+#include "base/files/replace.h"
 #include "base/text/xml.h"
 #include "base/unit_paths.h"
 #include "commands/backups/restore/prepare.h"

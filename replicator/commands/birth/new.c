@@ -8,7 +8,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "base/os/replace.h"
+#include "base/files/replace.h"
 #include "commands/birth/disks.h"
 #include "commands/birth/virt_install.h"
 #include "commands/job/image.h"

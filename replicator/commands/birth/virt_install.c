@@ -6,7 +6,7 @@
 #include <sys/fanotify.h>
 #include <unistd.h>
 
-#include "base/os/replace.h"
+#include "base/files/replace.h"
 #include "vm/files/file.h"
 #include "vm/unit/dirs.h"
 

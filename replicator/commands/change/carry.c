@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "commands/change/carry.h"
 
-#include "base/os/read_file.h"
+#include "base/files/read_file.h"
 #include "base/unit_paths.h"
 #include "cluster/errand/lack.h"
 #include "vm/disks/disks.h"

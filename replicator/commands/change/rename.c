@@ -5,7 +5,7 @@
  */
 #include "base/conf/unit_names.h"
 #include "base/conf/unitfile.h"
-#include "base/report/running.h"
+#include "base/ready/running.h"
 #include "base/unit_paths.h"
 #include "cluster/pacemaker/change.h"
 #include "commands/job/configure.h"

@@ -9,8 +9,8 @@
 #include <unistd.h>
 
 #include "base/conf/unitfile.h"
-#include "base/report/outcome.h"
-#include "base/report/unit_log.h"
+#include "base/marks/outcome.h"
+#include "base/logs/unit_log.h"
 #include "base/unit_paths.h"
 #include "commands/change/references.h"
 #include "commands/run/definition.h"

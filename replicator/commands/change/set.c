@@ -11,7 +11,7 @@
 #include "base/unit_paths.h"
 #include "base/conf/key.h"
 #include "base/conf/unitfile.h"
-#include "base/os/read_file.h"
+#include "base/files/read_file.h"
 #include "base/version.h"
 #include "commands/change/machine.h"
 #include "commands/job/configure.h"

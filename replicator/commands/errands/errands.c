@@ -8,9 +8,9 @@
 #include <errno.h>
 #include <string.h>
 
-#include "base/os/dir.h"
-#include "base/os/read_file.h"
-#include "base/os/spawn.h"
+#include "base/files/dir.h"
+#include "base/files/read_file.h"
+#include "base/process/spawn.h"
 #include "base/paths.h"
 #include "base/unit_paths.h"
 #include "cluster/errand/ask.h"

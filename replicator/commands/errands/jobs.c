@@ -6,7 +6,7 @@
 #include <unistd.h>
 
 #include "base/job/run.h"
-#include "base/os/child.h"
+#include "base/process/child.h"
 #include "base/text/shell.h"
 #include "cluster/errand/claim.h"
 #include "commands/errands/internal.h"

@@ -3,9 +3,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/os/spawn.h"
+#include "base/process/spawn.h"
 #include "base/paths.h"
-#include "base/report/ready.h"
+#include "base/ready/ready.h"
 #include "cluster/errand/ask.h"
 #include "commands/errands/internal.h"
 #include "vm/trial/record.h"

@@ -2,11 +2,11 @@
 /* The errands that do what a person would do at a machine. */
 #include <glib.h>
 
-#include "base/os/spawn.h"
+#include "base/process/spawn.h"
 #include "base/paths.h"
-#include "base/report/moving.h"
-#include "base/report/stopping.h"
-#include "base/report/unit_log.h"
+#include "base/marks/moving.h"
+#include "base/marks/stopping.h"
+#include "base/logs/unit_log.h"
 #include "base/unit_paths.h"
 #include "cluster/errand/ask.h"
 #include "commands/errands/internal.h"

@@ -7,10 +7,10 @@
 #include <unistd.h>
 
 #include "base/job/report.h"
-#include "base/os/space.h"
-#include "base/report/outcome.h"
-#include "base/report/unit_log_read.h"
-#include "base/report/update.h"
+#include "base/files/space.h"
+#include "base/marks/outcome.h"
+#include "base/logs/unit_log_read.h"
+#include "base/marks/update.h"
 #include "base/text/base64.h"
 #include "commands/errands/internal.h"
 

@@ -4,7 +4,7 @@
 #include <sys/mman.h>
 #include <unistd.h>
 
-#include "base/os/spawn.h"
+#include "base/process/spawn.h"
 #include "cluster/errand/ask.h"
 #include "commands/errands/internal.h"
 

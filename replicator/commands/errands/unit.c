@@ -5,8 +5,8 @@
 #include <string.h>
 
 #include "base/conf/unitfile.h"
-#include "base/os/dir.h"
-#include "base/os/spawn.h"
+#include "base/files/dir.h"
+#include "base/process/spawn.h"
 #include "base/paths.h"
 #include "commands/command.h"
 #include "commands/errands/internal.h"

@@ -7,9 +7,9 @@
 #include <sys/statvfs.h>
 #include <unistd.h>
 
-#include "base/os/replace.h"
+#include "base/files/replace.h"
 #include "base/paths.h"
-#include "base/report/unit_log.h"
+#include "base/logs/unit_log.h"
 #include "base/text/shell.h"
 #include "cluster/pacemaker/change.h"
 #include "commands/job/ask.h"

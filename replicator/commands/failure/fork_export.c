@@ -16,7 +16,7 @@
 
 #include <linux/fs.h>
 
-#include "base/os/space.h"
+#include "base/files/space.h"
 #include "commands/job/beneath.h"
 #include "commands/failure/fork.h"
 #include "commands/job/work.h"

@@ -9,8 +9,8 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "base/os/dir.h"
-#include "base/os/mount.h"
+#include "base/files/dir.h"
+#include "base/mounts/mount.h"
 #include "base/unit_paths.h"
 #include "commands/failure/fork.h"
 #include "vm/unit/branch.h"

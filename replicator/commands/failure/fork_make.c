@@ -8,7 +8,7 @@
 #include <time.h>
 #include <unistd.h>
 
-#include "base/os/mount.h"
+#include "base/mounts/mount.h"
 #include "base/text/shell.h"
 #include "commands/failure/fork.h"
 #include "mirror/store/metafile.h"

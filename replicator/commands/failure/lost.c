@@ -8,7 +8,7 @@
 
 #include "base/os/clock.h"
 #include "base/paths.h"
-#include "base/report/unit_log.h"
+#include "base/logs/unit_log.h"
 #include "base/text/shell.h"
 #include "cluster/pacemaker/ask.h"
 

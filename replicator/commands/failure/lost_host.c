@@ -10,7 +10,7 @@
 #include <unistd.h>
 
 #include "base/paths.h"
-#include "base/os/spawn.h"
+#include "base/process/spawn.h"
 #include "commands/failure/lost.h"
 #include "protocol/ipc/client.h"
 #include "cluster/pacemaker/change.h"

@@ -17,7 +17,7 @@
 
 #include "base/text/base64.h"
 #include "base/unit_paths.h"
-#include "base/os/spawn.h"
+#include "base/process/spawn.h"
 #include "commands/job/ask.h"
 
 #define ANSWER_MS 5000

@@ -14,10 +14,10 @@
 #include <unistd.h>
 
 #include "base/conf/blank.h"
-#include "base/os/mountinfo.h"
+#include "base/mounts/mountinfo.h"
 #include "base/unit_paths.h"
-#include "base/os/spawn.h"
-#include "base/os/torn.h"
+#include "base/process/spawn.h"
+#include "base/files/torn.h"
 #include "base/version.h"
 #include "vm/unit/record.h"
 #include "commands/failure/support.h"

@@ -7,7 +7,7 @@
 #include <sys/reboot.h>
 #include <unistd.h>
 
-#include "base/os/spawn.h"
+#include "base/process/spawn.h"
 
 /*
  * systemd runs these hooks last. In them, NUT and apcupsd order the UPS to cut the power. Only

@@ -17,14 +17,14 @@
 #include <unistd.h>
 
 #include "base/paths.h"
-#include "base/os/dir.h"
+#include "base/files/dir.h"
 #include "base/conf/quantity.h"
 #include "base/os/domain_files.h"
 #include "base/unit_paths.h"
-#include "base/report/site_down.h"
-#include "base/os/spawn.h"
+#include "base/marks/site_down.h"
+#include "base/process/spawn.h"
 #include "base/text/question.h"
-#include "base/report/unit_log.h"
+#include "base/logs/unit_log.h"
 #include "protocol/ipc/ask_daemon.h"
 #include "backup/drill/end.h"
 #include "commands/job/gate.h"

@@ -7,9 +7,9 @@
 #include <string.h>
 
 #include "base/conf/unitfile.h"
-#include "base/os/dir.h"
+#include "base/files/dir.h"
 #include "base/paths.h"
-#include "base/report/versions.h"
+#include "base/ready/versions.h"
 #include "commands/job/may_stop.h"
 #include "commands/job/mover.h"
 #include "cluster/pacemaker/change.h"

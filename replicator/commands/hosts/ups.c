@@ -9,8 +9,8 @@
 
 #include "base/paths.h"
 #include "base/conf/conffile.h"
-#include "base/os/read_file.h"
-#include "base/os/spawn.h"
+#include "base/files/read_file.h"
+#include "base/process/spawn.h"
 
 #define SYSTEMCTL_MS 3000
 #define BLANKS " \t\r"

@@ -11,7 +11,7 @@
 
 #include "base/conf/unitconf.h"
 #include "base/paths.h"
-#include "base/report/pause.h"
+#include "base/ready/pause.h"
 #include "base/text/advice.h"
 #include "base/text/json.h"
 #include "base/text/text.h"

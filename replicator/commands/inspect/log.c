@@ -9,10 +9,10 @@
 #include <sys/mman.h>
 #include <unistd.h>
 
-#include "base/os/child.h"
+#include "base/process/child.h"
 #include "base/text/json.h"
 #include "base/paths.h"
-#include "base/report/unit_log_read.h"
+#include "base/logs/unit_log_read.h"
 #include "protocol/ipc/ask_daemon.h"
 #include "commands/job/job.h"
 #include "monitoring/status/sample.h"

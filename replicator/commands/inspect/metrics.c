@@ -6,9 +6,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/os/replace.h"
-#include "base/report/outcome.h"
-#include "base/report/ready.h"
+#include "base/files/replace.h"
+#include "base/marks/outcome.h"
+#include "base/ready/ready.h"
 #include "base/report/state.h"
 #include "base/report/states.h"
 #include "commands/command.h"

@@ -8,7 +8,7 @@
 #include <unistd.h>
 
 #include "base/paths.h"
-#include "base/report/outcome.h"
+#include "base/marks/outcome.h"
 #include "base/text/shell.h"
 #include "commands/inspect/verify.h"
 #include "commands/job/job.h"

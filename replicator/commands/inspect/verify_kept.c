@@ -10,8 +10,8 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "base/os/dir.h"
-#include "base/os/torn.h"
+#include "base/files/dir.h"
+#include "base/files/torn.h"
 #include "base/conf/unitconf.h"
 #include "commands/job/ask.h"
 #include "vm/unit/dirs.h"

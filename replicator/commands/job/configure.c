@@ -7,7 +7,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "base/os/dir.h"
+#include "base/files/dir.h"
 #include "base/text/place.h"
 #include "base/unit_paths.h"
 #include "cluster/pacemaker/change.h"

@@ -8,8 +8,8 @@
 #include <unistd.h>
 
 #include "base/job/run.h"
-#include "base/os/pidfd.h"
-#include "base/os/progress_line.h"
+#include "base/process/pidfd.h"
+#include "base/text/progress_line.h"
 
 #define FOLLOW_MS 50
 

@@ -5,7 +5,7 @@
 #include <sys/stat.h>
 
 #include "base/data/rate.h"
-#include "base/os/space.h"
+#include "base/files/space.h"
 
 /* ext4 holds no file of 16 TiB, and the other host may have ext4 although this one has not. */
 #define PREALLOCATED_MAX (UINT64_C(15) << 40)

@@ -10,12 +10,12 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "base/os/dir.h"
-#include "base/os/lock.h"
+#include "base/files/dir.h"
+#include "base/files/lock.h"
 #include "base/paths.h"
-#include "base/os/spawn.h"
+#include "base/process/spawn.h"
 #include "base/text/advice.h"
-#include "base/report/versions.h"
+#include "base/ready/versions.h"
 #include "protocol/ipc/client.h"
 #include "commands/job/detached.h"
 

@@ -11,7 +11,7 @@
 
 #include "base/report/move_time.h"
 #include "base/report/progress.h"
-#include "base/os/spawn.h"
+#include "base/process/spawn.h"
 #include "base/conf/unitconf.h"
 #include "base/paths.h"
 #include "cluster/errand/ask.h"

@@ -11,9 +11,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/report/moving.h"
+#include "base/marks/moving.h"
 #include "base/paths.h"
-#include "base/report/stopping.h"
+#include "base/marks/stopping.h"
 #include "commands/job/job.h"
 
 #define POLL_MS 150

@@ -3,7 +3,7 @@
 
 #include <libvirt/virterror.h>
 
-#include "base/os/dir.h"
+#include "base/files/dir.h"
 #include "base/version.h"
 #include "commands/job/copies.h"
 #include "commands/job/gate.h"

@@ -11,7 +11,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/os/progress_line.h"
+#include "base/text/progress_line.h"
 #include "commands/job/job.h"
 #include "protocol/wire/errand.h"
 

@@ -4,7 +4,7 @@
 #include <inttypes.h>
 #include <stdlib.h>
 
-#include "base/os/space.h"
+#include "base/files/space.h"
 
 #define MIB (1u << 20)
 

@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include "base/report/ready.h"
+#include "base/ready/ready.h"
 #include "protocol/core/eralog.h"
 #include "protocol/core/newest.h"
 

@@ -11,7 +11,7 @@
 #include <unistd.h>
 
 #include "base/text/shell.h"
-#include "base/os/progress_line.h"
+#include "base/text/progress_line.h"
 #include "cluster/pacemaker/change.h"
 #include "commands/job/detached.h"
 

@@ -9,7 +9,7 @@
 #include <linux/ioprio.h>
 
 #include "base/os/clock.h"
-#include "base/os/progress_line.h"
+#include "base/text/progress_line.h"
 
 #define SHOW_NS (500 * VT_NS_PER_MS)
 #define RATE_NS (2000 * VT_NS_PER_MS) /* any earlier, the rate is meaningless */

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* vmtwin leftovers: lists what both hosts have set aside, and deletes one thing by its name. */
-#include "base/report/unit_log.h"
+#include "base/logs/unit_log.h"
 #include "base/unit_paths.h"
 #include "commands/job/ask.h"
 #include "commands/job/job.h"

@@ -4,7 +4,7 @@
 #include <libvirt/virterror.h>
 #include <unistd.h>
 
-#include "base/os/stamp.h"
+#include "base/files/stamp.h"
 #include "base/text/shell.h"
 #include "commands/failure/fork.h"
 #include "commands/leftovers/leftovers.h"

@@ -8,8 +8,8 @@
 
 #include "base/conf/key.h"
 #include "base/conf/unit_names.h"
-#include "base/os/read_file.h"
-#include "base/report/running.h"
+#include "base/files/read_file.h"
+#include "base/ready/running.h"
 #include "commands/job/domains.h"
 #include "commands/job/gate.h"
 #include "commands/job/phase.h"

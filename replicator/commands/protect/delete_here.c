@@ -9,7 +9,7 @@
 #include <stdlib.h>
 #include <unistd.h>
 
-#include "base/os/dir.h"
+#include "base/files/dir.h"
 #include "base/paths.h"
 #include "commands/job/job.h"
 #include "vm/disks/dependents.h"

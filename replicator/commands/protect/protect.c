@@ -13,10 +13,10 @@
 
 #include "base/conf/unit_names.h"
 #include "base/conf/unitfile.h"
-#include "base/os/dir.h"
+#include "base/files/dir.h"
 #include "base/os/domain_files.h"
-#include "base/os/read_file.h"
-#include "base/os/replace.h"
+#include "base/files/read_file.h"
+#include "base/files/replace.h"
 #include "base/text/shell.h"
 #include "base/unit_paths.h"
 #include "commands/job/configure.h"

@@ -5,7 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "base/os/read_file.h"
+#include "base/files/read_file.h"
 #include "base/text/shell.h"
 #include "base/unit_paths.h"
 #include "cluster/errand/lack.h"

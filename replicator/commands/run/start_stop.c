@@ -5,7 +5,7 @@
  */
 #include <unistd.h>
 
-#include "base/report/unit_log.h"
+#include "base/logs/unit_log.h"
 #include "base/unit_paths.h"
 #include "commands/job/configure.h"
 #include "commands/job/gate.h"

@@ -13,7 +13,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include "base/os/lock.h"
+#include "base/files/lock.h"
 #include "base/text/domain.h"
 #include "base/text/shell.h"
 #include "commands/screen/screen.h"

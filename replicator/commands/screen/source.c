@@ -4,7 +4,7 @@
 #include <libvirt/virterror.h>
 #include <unistd.h>
 
-#include "base/report/unit_log.h"
+#include "base/logs/unit_log.h"
 #include "base/text/shell.h"
 #include "base/unit_paths.h"
 #include "commands/screen/screen.h"

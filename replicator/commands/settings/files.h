@@ -10,7 +10,7 @@
 #define VMTWIN_COMMANDS_SETTINGS_FILES_H
 
 #include "base/log.h"
-#include "base/report/settings.h"
+#include "base/marks/settings.h"
 #include "commands/settings/decide.h"
 
 /* Returns a descriptor, until whose close nothing is exchanged, or a negative errno. */

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Deletes a snapshot: it loses its time, and then its overlays are merged into their bases. */
-#include "base/report/unit_log.h"
+#include "base/logs/unit_log.h"
 #include "base/unit_paths.h"
 #include "commands/job/gate.h"
 #include "commands/job/room.h"

@@ -2,7 +2,7 @@
 /* vmtwin revert: switches a VM off, and takes its files back to a snapshot. */
 #include <unistd.h>
 
-#include "base/report/unit_log.h"
+#include "base/logs/unit_log.h"
 #include "base/unit_paths.h"
 #include "cluster/pacemaker/change.h"
 #include "commands/job/ask.h"

@@ -5,8 +5,8 @@
 #include <stdlib.h>
 #include <unistd.h>
 
-#include "base/report/moving.h"
-#include "base/report/unit_log.h"
+#include "base/marks/moving.h"
+#include "base/logs/unit_log.h"
 #include "base/unit_paths.h"
 #include "commands/job/room.h"
 #include "commands/snapshot/snapshot.h"

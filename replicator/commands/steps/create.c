@@ -13,7 +13,7 @@
 #include "base/conf/secret.h"
 #include "base/conf/trust.h"
 #include "base/os/domain_files.h"
-#include "base/os/read_file.h"
+#include "base/files/read_file.h"
 #include "base/paths.h"
 #include "base/text/shell.h"
 #include "base/text/text.h"

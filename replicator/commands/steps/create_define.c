@@ -8,8 +8,8 @@
 #include <unistd.h>
 
 #include "base/os/domain_files.h"
-#include "base/os/spawn.h"
-#include "base/os/temp_file.h"
+#include "base/process/spawn.h"
+#include "base/files/temp_file.h"
 #include "base/text/question.h"
 
 #define VIRSH "/usr/bin/virsh"

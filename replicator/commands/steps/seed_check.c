@@ -8,8 +8,8 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "base/os/dir.h"
-#include "base/os/space.h"
+#include "base/files/dir.h"
+#include "base/files/space.h"
 #include "commands/job/ask.h"
 #include "commands/failure/fork.h"
 #include "commands/steps/seed.h"

@@ -9,7 +9,7 @@
 #include <time.h>
 #include <unistd.h>
 
-#include "base/os/spawn.h"
+#include "base/process/spawn.h"
 #include "commands/failure/fork.h"
 #include "commands/steps/seed.h"
 #include "commands/job/work.h"

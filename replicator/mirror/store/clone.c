@@ -12,7 +12,7 @@
 #include <sys/xattr.h>
 #include <unistd.h>
 
-#include "base/os/dir.h"
+#include "base/files/dir.h"
 #include "mirror/store/store.h"
 
 /* A temporary directory beside the copy, with a link to each file that has several names. */

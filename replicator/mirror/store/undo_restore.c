@@ -11,7 +11,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "base/os/dir.h"
+#include "base/files/dir.h"
 #include "mirror/store/clone.h"
 #include "mirror/store/undo.h"
 #include "mirror/store/undo_read.h"

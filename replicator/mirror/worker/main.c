@@ -18,7 +18,7 @@
 #include <unistd.h>
 
 #include "base/os/boot_id.h"
-#include "base/os/mount.h"
+#include "base/mounts/mount.h"
 #include "base/paths.h"
 #include "protocol/wire/viewmsg.h"
 #include "base/text/advice.h"

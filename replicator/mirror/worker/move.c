@@ -7,7 +7,7 @@
 #include <sys/wait.h>
 
 #include "base/paths.h"
-#include "base/os/spawn.h"
+#include "base/process/spawn.h"
 #include "mirror/worker/worker.h"
 #include "mirror/path/fuse/open.h"
 

@@ -7,7 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/report/unit_log.h"
+#include "base/logs/unit_log.h"
 #include "base/text/text.h"
 #include "protocol/core/advice.h"
 #include "mirror/worker/verify.h"

@@ -11,7 +11,7 @@
 #include <time.h>
 #include <unistd.h>
 
-#include "base/os/spawn.h"
+#include "base/process/spawn.h"
 #include "base/text/advice.h"
 #include "protocol/core/eralog.h"
 #include "mirror/worker/worker.h"

@@ -9,7 +9,7 @@
 #include <string.h>
 #include <sys/wait.h>
 
-#include "base/os/spawn.h"
+#include "base/process/spawn.h"
 
 enum { LIBVIRT_MS = 2000, LEASE_PART = 15 };
 

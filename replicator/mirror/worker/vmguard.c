@@ -8,7 +8,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include "base/os/spawn.h"
+#include "base/process/spawn.h"
 #include "base/text/shell.h"
 #include "mirror/worker/worker.h"
 

@@ -9,9 +9,9 @@
 #include <time.h>
 #include <unistd.h>
 
-#include "base/os/spawn.h"
+#include "base/process/spawn.h"
 #include "base/paths.h"
-#include "base/report/pause.h"
+#include "base/ready/pause.h"
 #include "mirror/worker/worker.h"
 
 #define RESUME_MS 60000

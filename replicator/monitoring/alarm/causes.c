@@ -5,7 +5,7 @@
 #include <stdlib.h>
 #include <time.h>
 
-#include "base/report/settings.h"
+#include "base/marks/settings.h"
 #include "monitoring/alarm/internal.h"
 #include "base/text/shell.h"
 #include "base/text/text.h"

@@ -10,7 +10,7 @@
 #include <unistd.h>
 
 #include "base/paths.h"
-#include "base/os/spawn.h"
+#include "base/process/spawn.h"
 #include "base/text/json_read.h"
 #include "base/text/text.h"
 

@@ -12,7 +12,7 @@
 #include <unistd.h>
 
 #include "base/os/senders.h"
-#include "base/os/spawn.h"
+#include "base/process/spawn.h"
 #include "base/text/json_read.h"
 #include "base/text/text.h"
 

@@ -10,9 +10,9 @@
 #include <unistd.h>
 
 #include "monitoring/alarm/message.h"
-#include "base/os/read_file.h"
-#include "base/os/replace.h"
-#include "base/os/spawn.h"
+#include "base/files/read_file.h"
+#include "base/files/replace.h"
+#include "base/process/spawn.h"
 #include "base/paths.h"
 #include "base/text/question.h"
 #include "base/report/state.h"

@@ -5,7 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "base/os/dir.h"
+#include "base/files/dir.h"
 #include "base/paths.h"
 #include "base/report/states.h"
 #include "base/conf/unitconf.h"

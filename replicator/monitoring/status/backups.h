@@ -3,8 +3,8 @@
 #ifndef VMTWIN_MONITORING_STATUS_BACKUPS_H
 #define VMTWIN_MONITORING_STATUS_BACKUPS_H
 
-#include "base/report/outcome.h"
-#include "base/report/task.h"
+#include "base/marks/outcome.h"
+#include "base/marks/task.h"
 
 struct status_backups {
 	char unit[VT_UNIT_NAME_MAX + 1];

@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "base/conf/digest.h"
-#include "base/report/moving.h"
+#include "base/marks/moving.h"
 #include "monitoring/status/missing.h"
 #include "monitoring/status/site.h"
 

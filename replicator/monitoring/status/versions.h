@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Reports in status that the hosts have different versions (base/report/versions.h). */
+/* Reports in status that the hosts have different versions (base/ready/versions.h). */
 #ifndef VMTWIN_MONITORING_STATUS_VERSIONS_H
 #define VMTWIN_MONITORING_STATUS_VERSIONS_H
 
-#include "base/report/versions.h"
+#include "base/ready/versions.h"
 #include "cluster/pacemaker/verdict.h"
 #include "monitoring/status/site.h"
 

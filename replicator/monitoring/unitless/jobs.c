@@ -4,7 +4,7 @@
 #include <glib.h>
 #include <unistd.h>
 
-#include "base/os/child.h"
+#include "base/process/child.h"
 #include "cluster/errand/claim.h"
 #include "vm/job/record.h"
 

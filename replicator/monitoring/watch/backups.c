@@ -15,7 +15,7 @@
 
 #include "backup/repository/conf.h"
 #include "base/paths.h"
-#include "base/report/run_file.h"
+#include "base/marks/run_file.h"
 #include "base/text/advice.h"
 
 #define MAX_AGE_S (36 * 3600) /* while the file has an error */

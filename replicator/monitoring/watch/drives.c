@@ -12,9 +12,9 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include "base/os/read_file.h"
-#include "base/os/replace.h"
-#include "base/os/spawn.h"
+#include "base/files/read_file.h"
+#include "base/files/replace.h"
+#include "base/process/spawn.h"
 #include "base/paths.h"
 #include "base/text/shell.h"
 #include "monitoring/watch/smart.h"

@@ -12,8 +12,8 @@
 #include <unistd.h>
 
 #include "base/paths.h"
-#include "base/report/site_down.h"
-#include "base/os/spawn.h"
+#include "base/marks/site_down.h"
+#include "base/process/spawn.h"
 
 #define START_GRACE_MS 10000
 #define TICK_MS 1000

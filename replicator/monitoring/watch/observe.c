@@ -15,7 +15,7 @@
 #define XXH_INLINE_ALL
 #include <xxhash.h>
 
-#include "base/os/read_file.h"
+#include "base/files/read_file.h"
 #include "base/paths.h"
 #include "base/text/text.h"
 #include "protocol/ipc/ask_daemon.h"

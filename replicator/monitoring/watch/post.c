@@ -9,7 +9,7 @@
 
 #include "base/text/json_read.h"
 #include "base/paths.h"
-#include "base/report/settings.h"
+#include "base/marks/settings.h"
 
 #define HEARTBEATS 5 /* heartbeats within patience_s */
 

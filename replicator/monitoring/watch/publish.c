@@ -11,7 +11,7 @@
 
 #include "base/text/json_read.h"
 #include "base/paths.h"
-#include "base/os/replace.h"
+#include "base/files/replace.h"
 #include "monitoring/alarm/present.h"
 #include "monitoring/status/outlook.h"
 

@@ -4,8 +4,8 @@
 
 #include <sys/wait.h>
 
-#include "base/os/spawn.h"
-#include "base/report/settings.h"
+#include "base/process/spawn.h"
+#include "base/marks/settings.h"
 
 #define AT_REST_S 3 /* a file may still be being written */
 #define AGAIN_S 20

@@ -9,7 +9,7 @@
 #include <unistd.h>
 
 #include "base/paths.h"
-#include "base/os/peer.h"
+#include "base/process/peer.h"
 #include "protocol/wire/ctl.h"
 
 #define PAUSE_MS 20 /* between tries while the server's queue is full */

@@ -13,7 +13,7 @@
 #include <unistd.h>
 
 #include "base/paths.h"
-#include "base/os/peer.h"
+#include "base/process/peer.h"
 #include "protocol/wire/ctl.h"
 
 #define CONNS_MAX 512 /* further clients wait until a connection ends */

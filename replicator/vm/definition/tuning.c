@@ -4,7 +4,7 @@
 #include <stdlib.h>
 #include <sys/param.h>
 
-#include "base/report/versions.h"
+#include "base/ready/versions.h"
 #include "base/text/shell.h"
 #include "vm/definition/cache.h"
 

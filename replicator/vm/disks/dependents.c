@@ -5,7 +5,7 @@
 #include <libvirt/virterror.h>
 #include <stdlib.h>
 
-#include "base/os/dir.h"
+#include "base/files/dir.h"
 #include "base/paths.h"
 #include "base/text/shell.h"
 #include "vm/disks/volume.h"

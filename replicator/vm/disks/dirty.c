@@ -9,9 +9,9 @@
 #include <unistd.h>
 
 #include "base/os/clock.h"
-#include "base/os/spawn.h"
+#include "base/process/spawn.h"
 #include "base/paths.h"
-#include "base/report/conditions.h"
+#include "base/ready/conditions.h"
 #include "base/text/advice.h"
 #include "base/text/shell.h"
 #include "vm/files/seal.h"

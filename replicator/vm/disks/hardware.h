@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Finds out what status shows of a VM's virtual hardware (base/report/hardware.h). Reads only. */
+/* Finds out what status shows of a VM's virtual hardware (base/ready/hardware.h). Reads only. */
 #ifndef VMTWIN_VM_DISKS_HARDWARE_H
 #define VMTWIN_VM_DISKS_HARDWARE_H
 
-#include "base/report/hardware.h"
+#include "base/ready/hardware.h"
 #include "vm/disks/layers.h"
 
 /*

@@ -8,7 +8,7 @@
 #include <sys/vfs.h>
 #include <unistd.h>
 
-#include "base/os/answer.h"
+#include "base/process/answer.h"
 #include "base/text/shell.h"
 
 #define LINKS_MAX 40 /* symbolic links in one path, as in Linux */

@@ -3,7 +3,7 @@
 
 #include <errno.h>
 
-#include "base/os/answer.h"
+#include "base/process/answer.h"
 #include "vm/disks/disks.h"
 
 static void list(struct vm_media *media, const struct vt_layer *layer, bool hangs)

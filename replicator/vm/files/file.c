@@ -9,7 +9,7 @@
 #include <sys/vfs.h>
 #include <unistd.h>
 
-#include "base/os/dir.h"
+#include "base/files/dir.h"
 #include "base/os/kernel.h"
 #include "base/conf/trust.h"
 #include "base/conf/unitconf.h"

@@ -6,8 +6,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/os/read_file.h"
-#include "base/os/replace.h"
+#include "base/files/read_file.h"
+#include "base/files/replace.h"
 #include "base/text/json.h"
 #include "base/text/shell.h"
 #include "base/text/text.h"

@@ -7,7 +7,7 @@
 #define VMTWIN_VM_FILES_SNAPSHOT_NAMES_H
 
 #include "base/log.h"
-#include "base/report/snapshot.h"
+#include "base/ready/snapshot.h"
 #include "base/text/json_read.h"
 
 /* The folder of a snapshot that was made when the VM had none. Any other has ".NUMBER" too. */

@@ -12,10 +12,10 @@
 #include <sys/utsname.h>
 #include <unistd.h>
 
-#include "base/os/dir.h"
-#include "base/os/mount.h"
+#include "base/files/dir.h"
+#include "base/mounts/mount.h"
 #include "base/paths.h"
-#include "base/os/replace.h"
+#include "base/files/replace.h"
 
 #define STATE_END ".permall" /* what outlives a shutdown; other files belong to a running TPM */
 #define STATE_MAX (16u << 20)

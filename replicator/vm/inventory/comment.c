@@ -2,7 +2,7 @@
 #include "vm/inventory/comment.h"
 
 #include "base/os/clock.h"
-#include "base/os/dir.h"
+#include "base/files/dir.h"
 #include "base/text/shell.h"
 #include "vm/files/snapshot_names.h"
 #include "vm/inventory/follow.h"

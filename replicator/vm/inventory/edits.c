@@ -7,10 +7,10 @@
 #include <sys/stat.h>
 
 #include "base/os/domain_files.h"
-#include "base/os/read_file.h"
-#include "base/os/replace.h"
+#include "base/files/read_file.h"
+#include "base/files/replace.h"
 #include "base/paths.h"
-#include "base/report/outcome.h"
+#include "base/marks/outcome.h"
 #include "base/text/shell.h"
 #include "vm/definition/portable.h"
 

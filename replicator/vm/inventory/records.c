@@ -6,10 +6,10 @@
 #include <stdlib.h>
 #include <unistd.h>
 
-#include "base/os/dir.h"
+#include "base/files/dir.h"
 #include "base/os/domain_files.h"
-#include "base/os/lock.h"
-#include "base/os/replace.h"
+#include "base/files/lock.h"
+#include "base/files/replace.h"
 #include "base/text/shell.h"
 #include "vm/definition/portable.h"
 #include "vm/disks/disks.h"

@@ -5,8 +5,8 @@
 #include <glib.h>
 #include <unistd.h>
 
-#include "base/os/spawn.h"
-#include "base/report/outcome.h"
+#include "base/process/spawn.h"
+#include "base/marks/outcome.h"
 #include "base/text/shell.h"
 #include "vm/files/snapshot_names.h"
 #include "vm/unit/dirs.h"

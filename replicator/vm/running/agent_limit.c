@@ -10,7 +10,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "base/os/lock.h"
+#include "base/files/lock.h"
 #include "base/paths.h"
 #include "base/text/shell.h"
 #include "vm/running/domain.h"

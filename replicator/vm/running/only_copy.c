@@ -8,8 +8,8 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "base/os/dir.h"
-#include "base/os/spawn.h"
+#include "base/files/dir.h"
+#include "base/process/spawn.h"
 #include "base/text/advice.h"
 #include "base/text/domain.h"
 #include "vm/files/file.h"

@@ -6,7 +6,7 @@
 
 #include <sys/types.h>
 
-#include "base/report/ready.h"
+#include "base/ready/ready.h"
 #include "vm/disks/layers.h"
 
 struct vm_only_copy {

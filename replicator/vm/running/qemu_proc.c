@@ -13,8 +13,8 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "base/os/dir.h"
-#include "base/os/pidfd.h"
+#include "base/files/dir.h"
+#include "base/process/pidfd.h"
 
 #define PID_DIR "/run/libvirt/qemu"
 #define CMDLINE_MAX 65536

@@ -12,7 +12,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "base/os/read_file.h"
+#include "base/files/read_file.h"
 #include "base/unit_paths.h"
 #include "vm/running/guest_agent.h"
 #include "vm/running/thawer.h"

@@ -5,7 +5,7 @@
 #include <poll.h>
 
 #include "base/os/clock.h"
-#include "base/os/lock.h"
+#include "base/files/lock.h"
 #include "base/unit_paths.h"
 
 #define POLL_MS 10

@@ -14,9 +14,9 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include "base/os/child.h"
+#include "base/process/child.h"
 #include "base/paths.h"
-#include "base/report/unit_log.h"
+#include "base/logs/unit_log.h"
 #include "base/text/shell.h"
 #include "base/unit_paths.h"
 #include "vm/definition/definition.h"

@@ -4,7 +4,7 @@
 #include <errno.h>
 #include <unistd.h>
 
-#include "base/os/replace.h"
+#include "base/files/replace.h"
 #include "vm/definition/portable.h"
 #include "vm/disks/disks.h"
 #include "vm/disks/spare.h"

@@ -6,7 +6,7 @@
 #include <stdlib.h>
 #include <sys/stat.h>
 
-#include "base/os/dir.h"
+#include "base/files/dir.h"
 #include "base/text/shell.h"
 #include "vm/job/old_marks.h"
 

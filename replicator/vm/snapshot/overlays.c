@@ -8,7 +8,7 @@
 #include <unistd.h>
 
 #include "base/os/clock.h"
-#include "base/os/spawn.h"
+#include "base/process/spawn.h"
 #include "base/text/shell.h"
 #include "vm/disks/restoring.h"
 #include "vm/unit/dirs.h"

@@ -3,7 +3,7 @@
 
 #include <inttypes.h>
 
-#include "base/os/stamp.h"
+#include "base/files/stamp.h"
 #include "vm/files/image.h"
 #include "vm/definition/kinds.h"
 

@@ -10,7 +10,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "base/os/spawn.h"
+#include "base/process/spawn.h"
 #include "base/paths.h"
 #include "vm/disks/disks.h"
 #include "vm/running/connect.h"

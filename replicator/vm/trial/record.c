@@ -10,8 +10,8 @@
 #include <sys/stat.h>
 
 #include "base/os/clock.h"
-#include "base/os/stamp.h"
-#include "base/report/run_file.h"
+#include "base/files/stamp.h"
+#include "base/marks/run_file.h"
 #include "base/text/advice.h"
 #include "base/text/text.h"
 

@@ -12,8 +12,8 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "base/os/child.h"
-#include "base/os/space.h"
+#include "base/process/child.h"
+#include "base/files/space.h"
 #include "vm/disks/lacks.h"
 #include "vm/running/qemu_proc.h"
 #include "vm/disks/volume.h"

@@ -6,8 +6,8 @@
 #include <string.h>
 
 #include "base/conf/hostconf.h"
-#include "base/os/mount.h"
-#include "base/report/moving.h"
+#include "base/mounts/mount.h"
+#include "base/marks/moving.h"
 #include "base/text/shell.h"
 #include "vm/running/qemu_proc.h"
 #include "protocol/ipc/ask_worker.h"

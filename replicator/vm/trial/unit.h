@@ -4,7 +4,7 @@
 #define VMTWIN_VM_TRIAL_UNIT_H
 
 #include "base/conf/unitconf.h"
-#include "base/report/ready.h"
+#include "base/ready/ready.h"
 #include "vm/trial/record.h"
 
 /*

@@ -11,11 +11,11 @@
 #include <unistd.h>
 
 #include "base/conf/conffile.h"
-#include "base/os/dir.h"
-#include "base/os/lock.h"
-#include "base/os/read_file.h"
-#include "base/os/replace.h"
-#include "base/os/spawn.h"
+#include "base/files/dir.h"
+#include "base/files/lock.h"
+#include "base/files/read_file.h"
+#include "base/files/replace.h"
+#include "base/process/spawn.h"
 #include "base/text/shell.h"
 #include "vm/files/file.h"
 #include "vm/unit/dirs.h"

@@ -9,7 +9,7 @@
 #include <sys/vfs.h>
 #include <unistd.h>
 
-#include "base/os/dir.h"
+#include "base/files/dir.h"
 #include "base/report/disk.h"
 #include "base/text/shell.h"
 #include "base/unit_paths.h"

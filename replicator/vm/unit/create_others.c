@@ -4,7 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "base/os/dir.h"
+#include "base/files/dir.h"
 #include "vm/unit/create.h"
 
 static bool overlap(const char *a, const char *b)

@@ -8,11 +8,11 @@
 #include <unistd.h>
 
 #include "base/paths.h"
-#include "base/report/outcome.h"
-#include "base/os/mount.h"
+#include "base/marks/outcome.h"
+#include "base/mounts/mount.h"
 #include "vm/files/tpm.h"
 #include "base/conf/unitconf.h"
-#include "base/os/read_file.h"
+#include "base/files/read_file.h"
 #include "vm/disks/spare.h"
 #include "mirror/store/metafile.h"
 #include "vm/unit/former.h"

@@ -11,8 +11,8 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "base/os/dir.h"
-#include "base/os/mountinfo.h"
+#include "base/files/dir.h"
+#include "base/mounts/mountinfo.h"
 
 int dir_join(char *out, const char *dir, const char *name)
 {

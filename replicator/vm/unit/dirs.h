@@ -10,7 +10,7 @@
 #include <sys/types.h>
 
 #include "base/log.h"
-#include "base/os/dir.h"
+#include "base/files/dir.h"
 
 #define DIR_PATH_MAX 1200 /* a unit's path (VT_PATH_MAX) and what is appended to it */
 

@@ -5,10 +5,10 @@
 #include <inttypes.h>
 
 #include "base/conf/digest.h"
-#include "base/os/replace.h"
-#include "base/os/spawn.h"
-#include "base/os/stamp.h"
-#include "base/report/outcome.h"
+#include "base/files/replace.h"
+#include "base/process/spawn.h"
+#include "base/files/stamp.h"
+#include "base/marks/outcome.h"
 #include "base/text/json_read.h"
 #include "base/text/shell.h"
 #include "vm/unit/dirs.h"

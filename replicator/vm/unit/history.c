@@ -3,7 +3,7 @@
 
 #include <glib.h>
 
-#include "base/os/dir.h"
+#include "base/files/dir.h"
 #include "base/text/shell.h"
 #include "mirror/store/metafile.h"
 #include "vm/unit/dirs.h"

@@ -12,7 +12,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "base/os/dir.h"
+#include "base/files/dir.h"
 #include "vm/unit/tree.h"
 #include "vm/running/qemu_proc.h"
 

@@ -9,8 +9,8 @@
 #include <sys/xattr.h>
 #include <unistd.h>
 
-#include "base/os/stamp.h"
-#include "base/report/unit_log.h"
+#include "base/files/stamp.h"
+#include "base/logs/unit_log.h"
 #include "base/text/shell.h"
 #include "base/unit_paths.h"
 #include "vm/inventory/images.h"

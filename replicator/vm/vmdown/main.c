@@ -17,7 +17,7 @@
 #include <libvirt/virterror.h>
 
 #include "base/log.h"
-#include "base/os/child.h"
+#include "base/process/child.h"
 #include "base/conf/unitconf.h"
 #include "base/paths.h"
 #include "vm/running/connect.h"

@@ -12,11 +12,11 @@
 #include <unistd.h>
 
 #include "base/conf/timing.h"
-#include "base/os/pidfd.h"
-#include "base/os/spawn.h"
+#include "base/process/pidfd.h"
+#include "base/process/spawn.h"
 #include "base/paths.h"
-#include "base/report/pause.h"
-#include "base/report/vmguard.h"
+#include "base/ready/pause.h"
+#include "base/marks/vmguard.h"
 #include "protocol/core/permit.h"
 #include "vm/running/qemu_proc.h"
 

@@ -25,7 +25,7 @@
 
 #include "base/conf/unitconf.h"
 #include "base/os/clock.h"
-#include "base/report/pause.h"
+#include "base/ready/pause.h"
 #include "vm/vmpause/suspend.h"
 #include "vm/running/live.h"
 #include "vm/running/pause.h"

@@ -6,8 +6,8 @@
 #include <stdlib.h>
 #include <unistd.h>
 
-#include "base/report/task.h"
-#include "base/report/unit_log.h"
+#include "base/marks/task.h"
+#include "base/logs/unit_log.h"
 #include "base/unit_paths.h"
 #include "commands/backups/restore/restore.h"
 #include "commands/job/ask.h"

@@ -2,7 +2,7 @@
 /* Restores a backup as a new VM. commands/protect/birth.h has the course of that job. */
 #include <string.h>
 
-#include "base/report/task.h"
+#include "base/marks/task.h"
 #include "commands/backups/restore/restore.h"
 #include "commands/job/ask.h"
 

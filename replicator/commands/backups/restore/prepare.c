@@ -10,8 +10,8 @@
 #include <sys/xattr.h>
 #include <unistd.h>
 
-#include "base/os/dir.h"
-#include "base/os/replace.h"
+#include "base/files/dir.h"
+#include "base/files/replace.h"
 #include "base/text/shell.h"
 #include "vm/disks/disks.h"
 #include "vm/files/file.h"

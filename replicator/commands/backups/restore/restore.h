@@ -22,7 +22,7 @@ struct restore {
 	struct backup_point point;
 	uint64_t bytes;
 	struct job_backup *backup; /* in the job's record */
-	int task;		   /* base/report/task.h */
+	int task;		   /* base/marks/task.h */
 };
 
 /*

@@ -3,7 +3,7 @@
 
 #include <stdlib.h>
 
-#include "base/os/stamp.h"
+#include "base/files/stamp.h"
 #include "base/text/xml.h"
 #include "vm/files/file.h"
 

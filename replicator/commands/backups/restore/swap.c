@@ -10,7 +10,7 @@
 #include <time.h>
 
 #include "base/text/shell.h"
-#include "base/os/spawn.h"
+#include "base/process/spawn.h"
 
 const char *restore_old_files_path(const struct job_backup *backup, const char *directory,
 				   char out[DIR_PATH_MAX])

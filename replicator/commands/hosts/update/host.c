@@ -10,7 +10,7 @@
 #include <time.h>
 #include <unistd.h>
 
-#include "base/os/replace.h"
+#include "base/files/replace.h"
 #include "base/text/text.h"
 #include "commands/hosts/update/update.h"
 #include "commands/job/mover.h"

@@ -13,9 +13,9 @@
 #include <unistd.h>
 
 #include "base/os/boot_id.h"
-#include "base/os/dir.h"
-#include "base/os/read_file.h"
-#include "base/os/stamp.h"
+#include "base/files/dir.h"
+#include "base/files/read_file.h"
+#include "base/files/stamp.h"
 #include "commands/hosts/update/update.h"
 
 #define GROWTH_PERCENT 10 /* of a kernel, from one update to the next */

@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "base/conf/unitfile.h"
-#include "base/os/dir.h"
+#include "base/files/dir.h"
 #include "cluster/pacemaker/change.h"
 #include "commands/hosts/update/update.h"
 

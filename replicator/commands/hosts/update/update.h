@@ -14,7 +14,7 @@
 #ifndef VMTWIN_COMMANDS_HOSTS_UPDATE_UPDATE_H
 #define VMTWIN_COMMANDS_HOSTS_UPDATE_UPDATE_H
 
-#include "base/report/update.h"
+#include "base/marks/update.h"
 #include "commands/job/job.h"
 
 #define UPDATE_PROGRAM VT_CONF_DIR "/update"

@@ -10,10 +10,10 @@
 #include <unistd.h>
 
 #include "base/conf/unit_names.h"
-#include "base/os/dir.h"
+#include "base/files/dir.h"
 #include "base/text/shell.h"
 #include "base/unit_paths.h"
-#include "base/os/replace.h"
+#include "base/files/replace.h"
 #include "base/paths.h"
 #include "commands/steps/adopt/plan.h"
 #include "vm/unit/apparmor.h"

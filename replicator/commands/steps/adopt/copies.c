@@ -10,8 +10,8 @@
 #include <unistd.h>
 
 #include "commands/steps/adopt/adopt.h"
-#include "base/os/read_file.h"
-#include "base/os/spawn.h"
+#include "base/files/read_file.h"
+#include "base/process/spawn.h"
 #include "base/text/shell.h"
 
 #define CP "/bin/cp"

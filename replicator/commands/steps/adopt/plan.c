@@ -9,7 +9,7 @@
 #include <sys/sysmacros.h>
 #include <unistd.h>
 
-#include "base/os/space.h"
+#include "base/files/space.h"
 #include "base/text/shell.h"
 #include "vm/disks/layers.h"
 #include "vm/files/tpm.h"

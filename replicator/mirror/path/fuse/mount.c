@@ -16,9 +16,9 @@
 #include <unistd.h>
 #include <linux/fs.h>
 
-#include "base/os/dir.h"
-#include "base/os/mount.h"
-#include "base/os/spawn.h"
+#include "base/files/dir.h"
+#include "base/mounts/mount.h"
+#include "base/process/spawn.h"
 #include "mirror/path/fuse/internal.h"
 #include "mirror/path/fuse/open.h"
 

@@ -16,8 +16,8 @@
 #include <time.h>
 #include <unistd.h>
 
-#include "base/os/dir.h"
-#include "base/os/spawn.h"
+#include "base/files/dir.h"
+#include "base/process/spawn.h"
 #include "mirror/path/resync/internal.h"
 
 #define TAIL_MIN (UINT64_C(1) << 20)

@@ -7,7 +7,7 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
-#include "base/os/passed_fd.h"
+#include "base/process/passed_fd.h"
 #include "mirror/path/changes/written.h"
 #include "mirror/path/stream/frames.h"
 

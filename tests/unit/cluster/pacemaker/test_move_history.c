@@ -4,7 +4,7 @@
 #include <stdlib.h>
 #include <unistd.h>
 
-#include "base/os/read_file.h"
+#include "base/files/read_file.h"
 #include "cluster/pacemaker/history.h"
 #include "tests/unit/unit.h"
 

@@ -2,7 +2,7 @@
 /* What protect, unprotect, set and the disk commands decide. */
 #include "tests/unit/unit.h"
 
-#include "base/report/ready.h"
+#include "base/ready/ready.h"
 #include "commands/job/rules.h"
 #include "protocol/core/eralog.h"
 

@@ -12,7 +12,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include "base/os/mount.h"
+#include "base/mounts/mount.h"
 #include "mirror/path/assembly/data_path.h"
 
 static void ignore(void *)

@@ -2,7 +2,7 @@
 /* The one reading of a definition. The head of each sample file says where it comes from. */
 #include "tests/unit/unit.h"
 
-#include "base/os/read_file.h"
+#include "base/files/read_file.h"
 #include "base/text/shell.h"
 #include "vm/definition/definition.h"
 

@@ -10,7 +10,7 @@
 #include <sys/mount.h>
 #include <unistd.h>
 
-#include "base/os/answer.h"
+#include "base/process/answer.h"
 #include "base/os/clock.h"
 #include "base/text/shell.h"
 #include "vm/disks/media.h"

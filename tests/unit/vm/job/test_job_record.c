@@ -2,7 +2,7 @@
 /* A job's record among a unit's files, and the marks that release 0.5.0 has left in its place. */
 #include "tests/unit/scratch.h"
 
-#include "base/os/spawn.h"
+#include "base/process/spawn.h"
 #include "vm/job/record.h"
 
 static void begin_with(const char *script)

@@ -15,7 +15,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include "base/os/child.h"
+#include "base/process/child.h"
 #include "base/paths.h"
 #include "tests/unit/unit.h"
 #include "vm/running/agent_limit.h"

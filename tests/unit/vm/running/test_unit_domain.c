@@ -4,7 +4,7 @@
 
 #include <errno.h>
 
-#include "base/os/replace.h"
+#include "base/files/replace.h"
 #include "base/text/shell.h"
 #include "vm/running/connect.h"
 #include "vm/running/domain.h"

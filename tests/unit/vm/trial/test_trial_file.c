@@ -4,7 +4,7 @@
 
 #include <errno.h>
 
-#include "base/os/read_file.h"
+#include "base/files/read_file.h"
 #include "vm/trial/launch.h"
 
 static int make_files(void **)

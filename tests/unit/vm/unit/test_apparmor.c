@@ -11,7 +11,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include "base/os/read_file.h"
+#include "base/files/read_file.h"
 #include "base/text/shell.h"
 #include "vm/unit/apparmor.h"
 #include "tests/unit/unit.h"

@@ -5,7 +5,7 @@
 #include <stdlib.h>
 
 #include "commands/steps/adopt/adopt.h"
-#include "base/os/spawn.h"
+#include "base/process/spawn.h"
 #include "tests/unit/unit.h"
 
 #define VARS "/var/lib/libvirt/qemu/nvram/vm1_VARS.fd"

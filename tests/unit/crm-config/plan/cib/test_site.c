@@ -6,7 +6,7 @@
 #include <stdlib.h>
 #include <unistd.h>
 
-#include "base/os/replace.h"
+#include "base/files/replace.h"
 #include "base/conf/unitfile.h"
 #include "crm-config/plan/cib/fall_back.h"
 #include "crm-config/plan/cib/nvset.h"

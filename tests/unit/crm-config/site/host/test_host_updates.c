@@ -5,7 +5,7 @@
 #include <unistd.h>
 
 #include "base/os/apt.h"
-#include "base/os/spawn.h"
+#include "base/process/spawn.h"
 #include "crm-config/site/host/updates.h"
 
 #define HOLDS(pattern) "Unattended-Upgrade::Package-Blacklist:: \"" pattern "\";\n"
