@@ -1,13 +1,13 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2016,SC2154 # sourced by run
-# What is done with the two machines. The commands are read from docs/guide/DRBD.md.
+# What is done with the two machines. The commands are read from docs/reference/DRBD.md.
 
 # A processor that is a program takes its time, and the VM's is one that runs on one.
 readonly boot_s=300 member_s=300 sync_s=600 vm_s=1500 act_s=300
 
 # block N: the page's N-th block of commands.
 block() {
-	awk -v want="$1" '/^```$/ { if (++fence % 2) n++; next } fence % 2 && n == want' "$repo/docs/guide/DRBD.md"
+	awk -v want="$1" '/^```$/ { if (++fence % 2) n++; next } fence % 2 && n == want' "$repo/docs/reference/DRBD.md"
 }
 # Packages are this machine's and there is no systemd; the kernel's module knows one address a host, and there are two rings.
 typed() { block "$1" | sed '/^apt-get /d; /^systemctl /d; s/generate drbd /generate drbd --drbd 8.4 /; s| old\.qcow2 | /run/world/guest/vm1.qcow2 |'; }

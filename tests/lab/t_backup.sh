@@ -57,7 +57,7 @@ count=$(points | wc -l)
 need "backups in quick succession" on "$second" bash -ec 'for _ in 1 2 3; do vmtwin backup vm1; done'
 check "... have a name each" has_points $((count + 3))
 
-check "the guide's view" on "$second" bash -ec "$(guide "Another backup program")"
+check "the guide's view" on "$second" bash -ec "$(guide_block "Another backup program" 1)"
 on "$second" bash -c 'cat >/usr/local/sbin/save-vm && chmod 755 /usr/local/sbin/save-vm' <<-'EOF'
 	#!/bin/sh
 	case $1 in

@@ -142,7 +142,7 @@ serve_append_only() {
 	on "$second" sed -i '1a export BORG_RELOCATED_REPO_ACCESS_IS_OK=yes' /usr/local/bin/borg
 	on "$second" bash -c 'cat >/usr/local/bin/nas-ssh && chmod 755 /usr/local/bin/nas-ssh' <<-EOF
 		#!/bin/sh
-		exec env -u BORG_HOST_ID $(sed -n 's/^command="\(.*\)".*/\1/p' "$repo/docs/guide/BACKUP.md")
+		exec env -u BORG_HOST_ID $(sed -n 's/^command="\(.*\)".*/\1/p' "$repo/docs/reference/BACKUP-BY-HAND.md")
 	EOF
 }
 server_pid() {

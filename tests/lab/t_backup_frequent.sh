@@ -69,7 +69,7 @@ site_is_lost
 
 other_site pair --destdir "$build/tree" || { fail "no new pair"; exit; }
 need "the new pair has fencing" new_pair_has_fencing
-need "the guide's lines restore the VM" type_on host2 "$(block 'On a new pair' 1 | sed '1s|--borg|--restic|; 1s|$| </run/world/password|')"
+need "the guide's lines restore the VM" type_on host2 "$(block 'Restore on a new pair' 1 | sed '1s|--borg|--restic|; 1s|$| </run/world/password|')"
 check "... from the last backup" grep "fetching $point" "$world/said"
 need "it reads back" read_back 1
 check "it has all that it had flushed before that" has_point

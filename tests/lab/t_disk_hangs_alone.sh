@@ -3,7 +3,7 @@
 # Lab: --sick-disks
 # Guest: calm
 # The disk of a host that is alone hangs for 45 s, as during a controller's reset. No other host could run the VM, so it waits and goes on.
-# Pacemaker's scheduler saves its input on the same disk, and is killed if that hangs (DISKS.md).
+# Pacemaker's scheduler saves its input on the same disk, and is killed if that hangs (docs/reference/HOST-DETAILS.md).
 
 # shellcheck source=SCRIPTDIR/lib/sick.sh
 . "$test_home/lib/sick.sh"

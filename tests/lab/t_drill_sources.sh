@@ -35,7 +35,7 @@ check "... with no file of the unit open" lacks "$vm_dir/|$store/" with_line '^/
 tpm=$(copy_tpm)
 check "... and with the VM's TPM" on "$to" grep -qa sealed-by-vm1 "$tpm/tpm2/tpm2-00.permall"
 on "$to" install -m 600 /dev/stdin /var/lib/libvirt/images/update.iso < <(head -c 1M /dev/zero)
-check "it can be given a disk" on "$to" bash -c "$(grep -o 'virsh attach-disk[^`]*' "$repo/docs/guide/DRILLS.md")"
+check "it can be given a disk" on "$to" bash -c "$(grep -o 'virsh attach-disk[^`]*' "$repo/docs/guide/BACKUP.md")"
 check "its guest is switched off" virsh_on "$to" destroy $copy
 check "... which ends it" kept_says 'has ended: its guest is off'
 check "... and the copy of the TPM is gone" wait_for 30 denies on "$to" test -e "$tpm"

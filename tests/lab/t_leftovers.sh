@@ -40,7 +40,7 @@ for path in "$store/replaced/20200101-000000" "$store/data.old-20200101-000000" 
 done
 
 former=${vm_dir%/*}.old
-need "a former disk, as DISKS.md leaves it" eval 'put_aside "$to" "$former/.vmtwin/vm1/data/disk" &&
+need "a former disk, as the guide leaves it" eval 'put_aside "$to" "$former/.vmtwin/vm1/data/disk" &&
 	on "$to" bash -c "mkdir $former/vm1 && chattr +i $former/vm1"'
 check "its store is deleted" is_deleted "$to" "$to:$former/.vmtwin/vm1"
 check "... with the immutable directory" on "$to" test ! -e "$former/vm1"

@@ -1,14 +1,15 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2016,SC2154 # sourced by run after lib/test.sh
 # Guest: sector
-# docs/guide/BY-HAND.md from the fence devices on, typed as it stands there, on two hosts that know nothing of a unit and have no
+# docs/reference/BY-HAND.md from the fence devices on, typed as it stands there, on two hosts that know nothing of a unit and have no
 # fencing: to PRIM and SECOND green. Packages and corosync are what the lab is made of; README as a whole is typed in tests/machines.
 # Of the commands one thing is put in the place of another: the lab's power switch for IPMI.
 
 # steps: "HOST COMMAND" for each line that is typed; HOST is both or host1.
 steps() {
 	awk '/^\*\*[0-9]\. / { step = substr($0, 3, 1); host = $0 ~ /\(both/ ? "both" : "host1" }
-		/^    / && step > 1 { sub(/^ +/, ""); if (sub(/ +# both.*/, "")) print "both", $0; else { sub(/ {3,}#.*/, ""); print host, $0 } }' "$repo/docs/guide/BY-HAND.md" |
+		/^## / { step = 0 }
+		/^    / && step > 1 { sub(/^ +/, ""); if (sub(/ +# both.*/, "")) print "both", $0; else { sub(/ {3,}#.*/, ""); print host, $0 } }' "$repo/docs/reference/BY-HAND.md" |
 		sed 's/fence_ipmilan ip=[^ ]* username=[^ ]* password_script=[^ ]* lanplus=1 pcmk_host_list=\(host.\)/fence_lab port=\1 pcmk_host_list=\1/'
 }
 type_step() { # HOST COMMAND

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2016,SC2154 # sourced by run after lib/test.sh
 # Afterwards: any state
-# A restore in place that is killed between the old files and the new ones. In the soak also the rest of RESTORE.md's commands for a
+# A restore in place that is killed between the old files and the new ones. In the soak also the rest of the guide's commands for a
 # pair that has the unit. libvirt on both hosts knows a newer definition and a newer snapshot than the point.
 
 # shellcheck source=SCRIPTDIR/lib/restore.sh
@@ -59,7 +59,7 @@ check "status says why the VM is off" wait_for 60 status_says_why "$to"
 check "... and advises no start" wait_for 20 does_not_show "$to" 'vmtwin start'
 check "it is not started" says 1 'restore is half done' job "$to" start vm1
 check "nor is it given back to libvirt" says 1 'restore is half done.*nothing was changed' job "$to" unprotect vm1
-need "the same command finishes it, on the other host" type_on "$to" "$(block 'In place' 1)"
+need "the same command finishes it, on the other host" type_on "$to" "$(block 'Restore in place' 1)"
 find_kept
 check "it says where the old files are" test -n "$kept"
 is_restored restored "$old" "$old"
@@ -75,10 +75,10 @@ if [ "$VT_SOAK" = yes ]; then
 	need "green" becomes_green
 
 	reads=$(founds)
-	need "the way back, typed on the secondary" type_on "$(second)" "$(block 'In place' 3 | head -n 1)"
+	need "the way back, typed on the secondary" type_on "$(second)" "$(block 'Restore in place' 3 | head -n 1)"
 	is_restored "back" late "early late"
 	need "the guest has all that it had before the restore" follows "$world/replaced.log"
-	check "the old files are deleted" type_on "$(second)" "$(block 'In place' 3 | tail -n 1) --yes"
+	check "the old files are deleted" type_on "$(second)" "$(block 'Restore in place' 3 | tail -n 1) --yes"
 	need "green" becomes_green
 
 	host=$(vm_host) to=$(second)
@@ -89,7 +89,7 @@ if [ "$VT_SOAK" = yes ]; then
 	check "the restore is refused" says 1 "no room for the backup on $to.*nothing was changed" job "$host" restore vm1 --yes
 	on "$to" rm /srv/full
 	need "the VM is stopped" job "$host" stop vm1
-	need "a named point is restored" type_on "$to" "$(block 'In place' 2)"
+	need "a named point is restored" type_on "$to" "$(block 'Restore in place' 2)"
 	check "the VM stays off" not vm_runs_on "$host"
 	check "the thin file is thin" says 0 '^[0-9]{1,4} 2147483648$' on "$to" stat -c '%b %s' "$store/data/thin"
 	check "both hosts have the same" eval 'on "$host" rm "$vm_dir/thin" && stores_equal'
@@ -98,13 +98,13 @@ if [ "$VT_SOAK" = yes ]; then
 	is_restored restic late "early late"
 	need "the guest has all that it had flushed before the backup" has_point
 
-	need "a new VM" type_on "$to" "$(block 'As a new VM' 1)"
+	need "a new VM" type_on "$to" "$(block 'Restore as a new VM' 1)"
 	check "it is off" says 0 'shut off' virsh_on "$to" domstate vm1-old
 	check "it has its own UUID" are_different "$(virsh_on "$to" domuuid vm1-old)" "$(virsh_on "$host" domuuid vm1)"
 	check "its name is not given twice" says 1 'exists already' job "$to" restore vm1 --as vm1-old
 	cp "$world/$point.log" "$world/console/vm1-old.log" && echo >>"$world/console/vm1-old.log"
 	reads=$(grep -c '^FOUND ' "$world/$point.log")
-	need "it gets its own console, and starts" type_on "$to" "export EDITOR='sed -i s/vm1.log/vm1-old.log/'; $(block 'As a new VM' 2)"
+	need "it gets its own console, and starts" type_on "$to" "export EDITOR='sed -i s/vm1.log/vm1-old.log/'; $(block 'Restore as a new VM' 2)"
 	check "it reads back" oracle --wait-found $((reads + 1)) --timeout 180 "$world/console/vm1-old.log"
 	check "it has all that was flushed before the backup" oracle "$world/console/vm1-old.log"
 	check "it has its snapshots" says 0 'early.*late' eval 'virsh_on "$to" snapshot-list vm1-old --name --topological | xargs'

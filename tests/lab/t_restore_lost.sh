@@ -3,7 +3,7 @@
 # Afterwards: any state
 # Guest: debian
 # A Debian guest with UEFI and a TPM is backed up by borg and by restic. Then both hosts are destroyed. A machine without vmtwin boots it
-# from each repository as RESTORE.md says, and a new pair restores it. Each boot changes a UEFI variable and the TPM's memory.
+# from each repository as the manual says, and a new pair restores it. Each boot changes a UEFI variable and the TPM's memory.
 
 # shellcheck source=SCRIPTDIR/lib/restore.sh
 . "$test_home/lib/restore.sh"
@@ -36,7 +36,7 @@ copy_one_file() {
 	# libguestfs takes KVM wherever it can be opened, also where no guest boots with it.
 	[ "$(cat "$guest/type")" = kvm ] || export LIBGUESTFS_BACKEND_SETTINGS=force_tcg
 	BORG_PASSCOMMAND="cat $world/password" BORG_BASE_DIR=/srv/borg \
-		unshare --mount bash -ec "mount -t tmpfs srv /srv; $(block 'Without vmtwin' 1); $(block 'Without vmtwin' 3); $(block 'One file' 2); cat /srv/hostname"
+		unshare --mount bash -ec "mount -t tmpfs srv /srv; $(block 'Without vmtwin' 1); $(block 'Without vmtwin' 3); $(block 'One file without vmtwin' 1); cat /srv/hostname"
 }
 
 need "the guest learns to use its firmware" add_firmware_init
@@ -77,7 +77,7 @@ other_site pair --destdir "$build/tree" || { fail "no new pair"; exit; }
 need "it can have a TPM" prepare_tpm
 repository=$nas/borg point=${point_of[borg]} reads=0
 need "the new pair has fencing" new_pair_has_fencing
-need "the VM is restored there" type_on host2 "$(block 'On a new pair' 1 | sed '1s|$| </run/world/password|')"
+need "the VM is restored there" type_on host2 "$(block 'Restore on a new pair' 1 | sed '1s|$| </run/world/password|')"
 is_restored "a new pair"
 check "it has its old UUID" says 0 "$(sed -n 's|.*<uuid>\(.*\)</uuid>|\1|p' "$world/guest/vm1.xml")" virsh_on host2 domuuid vm1
 check "green" becomes_green

@@ -2,7 +2,7 @@
 # shellcheck shell=bash disable=SC2016,SC2154 # sourced by run after lib/test.sh
 # Guest: sector
 # Afterwards: any state
-# A VM is renamed as OPERATIONS.md says. Its earlier points can still be brought back.
+# A VM is renamed as the guide says. Its earlier points can still be brought back.
 
 # shellcheck source=SCRIPTDIR/lib/restore.sh
 . "$test_home/lib/restore.sh"

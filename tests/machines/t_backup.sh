@@ -8,7 +8,7 @@
 # shellcheck source=SCRIPTDIR/../lab/lib/restore.sh
 . "$test_home/lib/restore.sh"
 
-setup_lines() { blocks "$repo/docs/guide/BACKUP.md" | sed -n 's/^set_it_up 1 //p'; }
+setup_lines() { lines_of docs/guide/BACKUP.md set_it_up; }
 type_lines() { # HOST LINES
 	local line
 	while read -r -u 5 line; do type_step setup "$1" "$line" || exit 1; done 5<<<"$2"
@@ -30,8 +30,8 @@ timer_fires() { # HOST
 forgets() { on_both systemctl stop vmtwin-watch && forget_records && on_both systemctl start vmtwin-watch; }
 ssh_steps() { # HOST
 	host "$1" "printf '#!/bin/sh\necho $password\n' >askpass && chmod 700 askpass" &&
-		type_lines "$1" "$(blocks "$repo/docs/guide/BACKUP.md" | sed -n 's/vms@nas/ops@host3/; s/^a_server_with_ssh 1 //p' |
-			sed 's|^ssh-copy-id|SSH_ASKPASS=/root/askpass SSH_ASKPASS_REQUIRE=force &|')"
+		type_lines "$1" "$(lines_of docs/guide/BACKUP.md a_server_with_ssh |
+			sed 's/vms@nas/ops@host3/; s|^ssh-copy-id|SSH_ASKPASS=/root/askpass SSH_ASKPASS_REQUIRE=force &|')"
 }
 init_fails() { says 1 "$2" job host1 backup --init --borg "$1"; } # ADDRESS TEXT
 

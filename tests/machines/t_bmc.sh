@@ -42,7 +42,7 @@ trap 'kill $server' EXIT
 need "a BMC with Redfish" wait_for 30 says 0 :443 ss -Hltn
 line="vmtwin setup --dry-run --yes --bmc host1=$(bmc_address host1) --bmc host2=$(bmc_address host2) --bmc-user admin"
 check "the error speaks of its certificate" says 1 'ssl_insecure=1' host host1 "$line --bmc-agent fence_redfish"
-check "the manual's options work" host host1 "$line $(grep -om1 -- '--bmc-agent fence_redfish[^`]*' "$repo/docs/guide/SETUP.md")"
+check "the manual's options work" host host1 "$line $(grep -om1 -- '--bmc-agent fence_redfish[^`]*' "$repo/docs/guide/INSTALL.md")"
 
 type_step "no cipher is given" both "vmtwin setup --bmc-option cipher= --yes" || exit 1
 check "setup has found one" on host1 grep -e '-C 3' /etc/vmtwin/bmc/host2

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2016,SC2154 # sourced after lib/session.sh
-# In the place of t_readme.sh: a cluster with BMCs alone, as docs/guide/BY-HAND.md makes it. `vmtwin setup` adds what it lacks while the VM runs.
+# In the place of t_readme.sh: a cluster with BMCs alone, as docs/reference/BY-HAND.md makes it. `vmtwin setup` adds what it lacks while the VM runs.
 
 configuration() { on host1 cibadmin -Q -o configuration && on host1 cat /etc/corosync/corosync.conf /etc/vmtwin/site.conf; }
 
@@ -11,7 +11,7 @@ for host in host1 host2; do
 done
 while read -r -u 4 step where command; do
 	type_step "$step" "$where" "$command" || exit 1
-done 4< <(readme_steps "$repo/docs/guide/BY-HAND.md" | own_words | grep '^[12] ')
+done 4< <(readme_steps "$repo/docs/reference/BY-HAND.md" | own_words | grep '^[12] ')
 need "the VM is protected, with a word about the BMCs" says 0 "vmtwin setup" type_line host1 "vmtwin protect vm1"
 need "it reads its disk" read_back 2 120
 check "status names the cure" wait_for 90 says 1 "vmtwin setup" on host1 vmtwin status

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2016,SC2034,SC2154,SC2317 # sourced after lib/session.sh
 # After: readme
-# Both hosts are updated and rebooted one after the other, as docs/guide/UPDATES.md has it by hand, and none of three guests is restarted.
+# Both hosts are updated and rebooted one after the other, as docs/reference/BY-HAND.md has it, and none of three guests is restarted.
 # uefi has UEFI, a TPM and a checkpoint; the snapshot is its own where libvirt allows both, and else that of plain.
 
 vms="vm1 uefi plain" power_line=$(wc -l <"$world/power.log")
@@ -51,7 +51,7 @@ while read -r -u 5 _ _ line; do
 	*) type_step update "${line##*# }" "$command" || exit 1 ;;
 	esac
 	[[ $command != *unstandby* ]] || check "${command##* } has new workers" are_new "${command##* }"
-done 5< <(blocks "$repo/docs/guide/UPDATES.md" | grep "^by_hand ")
+done 5< <(blocks_of docs/reference/BY-HAND.md an_update)
 
 check "all write, and have lost nothing" all_write
 check "all have moved" test "$(for name in $vms; do host_of "$name"; done | sort -u)" = host2

@@ -41,22 +41,22 @@ moves() { # TO [REMARK]
 	check "$scenario: its guest has noticed nothing" live_move
 }
 
-# The lines of docs/guide/SNAPSHOTS.md. The snapshot is made on the VM's host, and the rest is done on the other one.
-guide_line() { blocks "$repo/docs/guide/SNAPSHOTS.md" | sed -n "s/^$1 1 //p" | grep . || echo "no-section-$1"; } # SECTION
+# The guide's lines for snapshots. The snapshot is made on the VM's host, and the rest is done on the other one.
+guide_line() { lines_of docs/guide/VMS.md "$1"; } # SECTION
 reverts_on() { # HOST
 	local reads
 	cp "$console" "$world/snapshot.log"
-	need "a snapshot on $(release_of "$(vm_host)")" type_line host1 "$(guide_line make_one)"
+	need "a snapshot on $(release_of "$(vm_host)")" type_line host1 "$(guide_line make_a_snapshot)"
 	moves "$1" "with a snapshot"
 	scenario "revert on $(release_of "$1")"
 	reads=$(founds)
 	need "$scenario: the guest boots once more" eval 'type_line host1 "vmtwin restart vm1" && read_back $((reads + 1)) 300'
-	need "$scenario: the command" type_line host1 "$(guide_line go_back) --yes"
+	need "$scenario: the command" type_line host1 "$(guide_line go_back_to_a_snapshot) --yes"
 	need "$scenario: the VM reads its disk" read_back $((reads + 2)) 300
 	check "$scenario: that has gone back" not nothing_lost
 	check "$scenario: so have UEFI variables and TPM, by one boot" has_its_states 1
 	need "$scenario: the disk is that of the snapshot" follows "$world/snapshot.log"
-	check "$scenario: the snapshot is deleted" type_line host1 "$(guide_line delete_one)"
+	check "$scenario: the snapshot is deleted" type_line host1 "$(guide_line delete_a_snapshot)"
 	settled
 }
 

@@ -2,10 +2,10 @@
 # shellcheck shell=bash disable=SC2016,SC2154,SC2317 # sourced after lib/session.sh
 # Release: bookworm
 # After: readme
-# The site goes from Debian 12 to 13 by the lines of docs/guide/UPGRADING.md. host2 gets vmtwin as a file, and host1 from a repository.
+# The site goes from Debian 12 to 13 by the lines of docs/guide/HOSTS.md. host2 gets vmtwin as a file, and host1 from a repository.
 # host1 is shut out before its turn; with --soak it goes into standby in order. The machines are of no use for other topics afterwards.
 
-guide_lines() { blocks "$upgrading_guide" | sed -n "s/^$1 //p"; } # "SECTION BLOCK"
+guide_lines() { lines_of docs/guide/HOSTS.md "$1"; } # SECTION
 has_next_release() { says 0 "^VERSION_CODENAME=$next_release" on "$1" cat /etc/os-release; } # HOST
 is_fully_upgraded() { says 0 '^0 upgraded, 0 newly installed, 0 to remove and 0 not upgraded' on "$1" apt-get --simulate full-upgrade; } # HOST
 
@@ -28,13 +28,13 @@ upgrade_third() {
 	local line
 	while read -r -u 4 line; do
 		need "$scenario: $line" type_guide_line host3 "$line"
-	done 4< <(guide_lines 'the_third_machine_ 1')
+	done 4< <(guide_lines the_third_machine)
 	need "$scenario: it boots" wait_for 120 machine_is_up host3
 }
 
 # The guide upgrades host2, and has the names exchanged for host1.
 lines_for() { # HOST
-	guide_lines 'the_hosts_ 1' | sed "s/host1/OTHER/g; s/host2/$1/g; s/OTHER/$(other "$1")/g"
+	guide_lines the_hosts_ | sed "s/host1/OTHER/g; s/host2/$1/g; s/OTHER/$(other "$1")/g"
 }
 
 upgrade_host() { # HOST [LINE-IN-PLACE-OF-STANDBY]
@@ -113,7 +113,7 @@ second_host() {
 		need "$scenario: it is started" type_line host1 "pcs cluster start"
 		need "$scenario: its Pacemaker is refused" wait_for 300 is_refused host1
 		tells_of_shut_out host1
-		standby=$(guide_lines 'the_hosts_ 2')
+		standby=$(guide_lines while_the_hosts_differ)
 	fi
 	upgrade_host host1 "$standby"
 	settled
@@ -124,7 +124,7 @@ afterwards() {
 	local host line
 	check "the guest has kept its boot" same_boot
 	check "check names the disk that can be faster now" says 0 'vmtwin tune-disks vm1' told host1 "vmtwin check"
-	line=$(guide_lines 'the_hosts_ 3')
+	line=$(lines_of docs/guide/VMS.md a_slow_disk)
 	need "$line" type_guide_line host1 "$line"
 	for host in host1 host2; do
 		check "$host: status says nothing of versions any more" lacks 'version of' told "$host" "vmtwin status"

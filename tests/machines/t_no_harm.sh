@@ -226,7 +226,7 @@ timing() { # fast|normal
 	check "$scenario: check has no objection" warns_only_of_alerts host1
 }
 
-# As docs/guide/SETUP.md says.
+# As docs/guide/INSTALL.md says.
 without_bmcs() {
 	type_step BMCs both "sed -i /^fence/d /etc/vmtwin/site.conf" || exit 1
 	need "the site has no BMCs" type_line host1 "pcs stonith delete power-host1 && pcs stonith delete power-host2 && vmtwin setup --yes"

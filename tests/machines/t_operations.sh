@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2016,SC2034,SC2154,SC2317 # sourced after lib/session.sh; hooks are called by their names
 # After: readme
-# README's "Try it", and then docs/guide/OPERATIONS.md from top to bottom: each command as it stands there. A section may have a hook before_NAME
+# README's "Try it", and then the everyday jobs of the guide, which the end of this file lists: each command as it stands there. A section may have a hook before_NAME
 # and after_NAME, where NAME is its heading in small letters with underscores. After each section all VMs write, and have lost nothing.
 # vm2 has UEFI and a TPM. VT_FROM=NAME begins with that section.
 
@@ -144,8 +144,8 @@ after_the_ups_runs_out() {
 }
 
 last_write() { awk '$1 == "ACK" && $2 > most { most = $2 } END { print most }' "$world/console/$1.log"; } # VM: its number
-before_backup_and_restore() { mkdir -p "$world/backup" && type_step share both "ln -sfn /run/world/backup /backup"; }
-block_backup_and_restore_1() {
+before_virtnbdbackup() { mkdir -p "$world/backup" && type_step share both "ln -sfn /run/world/backup /backup"; }
+block_virtnbdbackup_1() {
 	type_block "$@"
 	need "vm3 moves" type_line host1 "vmtwin move vm3"
 	all_are_well moved
@@ -164,7 +164,7 @@ block_backup_and_restore_1() {
 	need "vm3 writes on" of vm3 goes_on 50 120
 }
 # The oracle has to miss what was written since the backup, and no more.
-after_backup_and_restore() {
+after_virtnbdbackup() {
 	local lost written
 	need "vm3 has started" wait_for 300 denies of vm3 nothing_lost
 	lost=$(of vm3 lost) written=$(last_write vm3)
@@ -209,9 +209,11 @@ after_delete_a_vm() {
 
 hook() { ! declare -F "$1" >/dev/null || "$@"; }
 type_section() { # PAGE SECTION
-	local block
+	local block numbers
+	numbers=$(blocks "$1" | awk -v section="$2" '$1 == section { print $2 }' | uniq)
+	need "$2: the page has commands there" test -n "$numbers"
 	hook "before_$2"
-	for block in $(blocks "$1" | awk -v section="$2" '$1 == section { print $2 }' | uniq); do
+	for block in $numbers; do
 		if declare -F "block_$2_$block" >/dev/null; then "block_$2_$block" "$1" "$2" "$block"; else type_block "$1" "$2" "$block"; fi
 	done
 	hook "after_$2"
@@ -222,8 +224,19 @@ day_began=$(date +%s)
 from=${VT_FROM:-}
 [ -n "$from" ] || type_section "$repo/README.md" try_it
 [ -z "$from" ] || vms=$(on host1 ls /etc/vmtwin/units | sed 's/.conf$//' | xargs)
-for section in $(blocks "$repo/docs/guide/OPERATIONS.md" | cut -d' ' -f1 | uniq); do
-	[ "$section" != "$from" ] || from=''
-	[ -n "$from" ] || type_section "$repo/docs/guide/OPERATIONS.md" "$section"
-done
+type_sections() { # PAGE SECTION...
+	local section
+	for section in "${@:2}"; do
+		[ "$section" != "$from" ] || from=''
+		[ -n "$from" ] || type_section "$1" "$section"
+	done
+}
+type_sections "$repo/docs/guide/VMS.md" protect_a_vm a_new_vm stop_and_start_a_vm change_a_vm insert_a_cd change_a_setting keep_two_vms_apart \
+	add_a_disk a_slow_disk a_larger_disk remove_a_disk the_screen_of_a_vm a_guest_that_hangs
+type_sections "$repo/docs/guide/HOSTS.md" work_on_a_host the_ups_runs_out
+type_sections "$repo/docs/guide/VMS.md" what_was_set_aside
+type_sections "$repo/docs/reference/BACKUP-BY-HAND.md" virtnbdbackup
+type_sections "$repo/docs/guide/VMS.md" rename_a_vm
+type_sections "$repo/docs/guide/HOSTS.md" a_new_cluster_key
+type_sections "$repo/docs/guide/VMS.md" give_a_vm_back delete_a_vm
 check "the planned work since then has raised no alarm" no_alarm

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2016,SC2154 # sourced after lib/session.sh
 # After: readme
-# host2 is lost with its disk. docs/guide/REPLACE-HOST.md is typed on a new machine, while the VM runs on host1.
+# host2 is lost with its disk. The steps of docs/guide/FAILURES.md are typed on a new machine, while the VM runs on host1.
 
 # shellcheck source=SCRIPTDIR/../lab/lib/backup.sh
 . "$test_home/lib/backup.sh"
@@ -59,7 +59,7 @@ while read -r -u 4 step where command; do
 	[[ $command = apt-get* ]] || continue
 	need "libvirt works in a container" libvirt_in_container host2
 	need "the network that the VM uses" host host2 "virsh net-start default && virsh net-autostart default"
-done 4< <(readme_steps "$repo/docs/guide/REPLACE-HOST.md" | own_words)
+done 4< <(readme_steps "$repo/docs/guide/FAILURES.md" | own_words)
 check "$scenario: all lines of the page were found" test "$typed" = 5
 for host in host1 host2; do check "$scenario: pcs on $host may use both hosts, and nobody else" is_closed $host; done
 need "$scenario: host2 gets borg and the share" prepare_backups host2

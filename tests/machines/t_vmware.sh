@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2016,SC2154 # sourced after lib/session.sh
 # After: readme
-# docs/guide/VMWARE.md, typed: the real virt-v2v converts an OVA. Then that VM's host loses power.
+# docs/guide/MIGRATING.md, typed: the real virt-v2v converts an OVA. Then that VM's host loses power.
 
 # shellcheck source=SCRIPTDIR/lib/ova.sh
 . "$machines_home/lib/ova.sh"
@@ -35,7 +35,7 @@ need "an OVA" ova_make erp
 while read -r -u 5 section _ line; do
 	before "$line"
 	type_step "$section" host1 "$line" || exit 1
-done 5< <(blocks "$repo/docs/guide/VMWARE.md")
+done 5< <(blocks_of docs/guide/MIGRATING.md 'convert_it|protect_it|try_it')
 check "it has moved, and kept its boot" test "$(host_of erp) $(of erp boots)" = "host2 1"
 
 scenario "a converted VM's host loses power"

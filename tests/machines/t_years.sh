@@ -55,7 +55,7 @@ offer_vmtwin() {
 	return $code
 }
 guide_line() { # NUMBER
-	blocks "$repo/docs/guide/PACKAGES.md" | sed -n 's/^use_it 1 //p' |
+	lines_of docs/guide/INSTALL.md install_from_a_repository |
 		sed -n "s|https://[^ ]* bookworm|file:/run/world/repo $VT_RELEASE|; $1p"
 }
 add_repository() { # HOST

@@ -40,24 +40,25 @@ backups_end() {
 		forget_records && rm -rf "$world/nas"
 }
 
-# The commands of a section of the guide: all, or those that begin with WORD.
-guide() { awk -v want="## $1" '/^## / { inside = $0 == want } inside && sub(/^    /, "")' "$repo/docs/guide/BACKUP.md" | grep "^${2:-}"; }
+# "BLOCK LINE" for each command in a section of the pages about backups.
+guide_blocks() { # HEADING
+	awk -v want="$1" '/^#+ / { inside = substr($0, length($1) + 2) == want } inside && /^    / { count += !was } { was = /^    / }
+		inside && sub(/^    /, "") { print count, $0 }' "$repo/docs/guide/BACKUP.md" "$repo/docs/reference/BACKUP-BY-HAND.md"
+}
+guide() { guide_blocks "$1" | cut -d' ' -f2- | grep "^${2:-}"; } # HEADING [FIRST-WORD]
+guide_block() { guide_blocks "$1" | sed -n "s/^$2 //p"; }        # HEADING NUMBER
 # by_hand HOST COMMAND: as a person who has the password.
 by_hand() {
 	on "$1" bash -ec 'export BORG_PASSPHRASE=$(</etc/vmtwin/backup.password) BORG_REPO=$1 BORG_BASE_DIR=/root/.cache/by-hand
 		export RESTIC_PASSWORD_FILE=/etc/vmtwin/backup.password RESTIC_REPOSITORY=$1 PATH=/usr/local/bin:$PATH
 		eval "$2"' - $repository "$2"
 }
-restore_guide() { # SECTION NUMBER: the commands of that block
-	awk -v want="## $1" -v number="$2" '/^## / { inside = $0 == want } inside && /^    / { count += !was } { was = /^    / }
-		inside && count == number && sub(/^    /, "")' "$repo/docs/guide/RESTORE.md"
-}
 # Fetches a point into /srv/restored with the engine alone, and puts its disks together as the guide says. COMMAND then runs there.
 with_fetched() { # HOST borg|restic POINT COMMAND
 	local fetch="borg extract --sparse ::$3"
 	[ "$2" = borg ] || fetch="restic -q restore --tag good,$3 --target . latest"
 	by_hand "$1" "rm -rf /srv/restored; mkdir /srv/restored; cd /srv/restored; $fetch
-		if [ -d segments ]; then $(restore_guide 'Without vmtwin' 3); fi
+		if [ -d segments ]; then $(guide_block 'Without vmtwin' 3); fi
 		[ ! -e segments.list ]; $4 || exit; rm -r /srv/restored"
 }
 

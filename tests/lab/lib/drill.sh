@@ -8,8 +8,8 @@ readonly copy=vmtwin-drill-vm1 drills=/var/lib/libvirt/images/.vmtwin-drills kep
 readonly agent_channel="<channel type='unix'><target type='virtio' name='org.qemu.guest_agent.0'/></channel>"
 
 drill() { on "$1" timeout 400 vmtwin drill "${@:2}" </dev/null; } # HOST WORDS...
-# A command that docs/guide/DRILLS.md shows.
-shown() { grep -qE "^    $2( +#.*)?$" "$repo/docs/guide/DRILLS.md" && on "$1" timeout 400 bash -c "$2" </dev/null; } # HOST LINE
+# A command that docs/guide/BACKUP.md shows.
+shown() { grep -qE "^    $2( +#.*)?$" "$repo/docs/guide/BACKUP.md" && on "$1" timeout 400 bash -c "$2" </dev/null; } # HOST LINE
 is_recorded() { [ "$(quiet_on "$to" cat /var/lib/vmtwin/outcomes/vm1.drill | jq -r .result)" = "$1" ]; } # RESULT
 ask_agent() { virsh_on "$to" qemu-agent-command $copy "$1"; }
 

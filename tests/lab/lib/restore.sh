@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2016,SC2034,SC2154 # sourced by the topics about restores, after test.sh
-# Backups to restore from, the commands of RESTORE.md, and restores that are interrupted.
+# Backups to restore from, the commands of the guide, and restores that are interrupted.
 
 # shellcheck source=SCRIPTDIR/backup.sh
 . "$test_home/lib/backup.sh"
@@ -29,7 +29,7 @@ has_gone_back() { not nothing_lost; }
 
 # The commands of a block of the guide, with this site's names.
 block() { # SECTION NUMBER
-	restore_guide "$1" "$2" |
+	guide_block "$1" "$2" |
 		sed -E "s#(ssh://|sftp:)vms@nas.*#$repository#; s/POINT/$point/; s/20260131T010000Z/${point##*-}/; s/before-restore-TIME/${kept##*/}/"
 }
 # On a terminal, by somebody who confirms, and who knows the repository's password.

@@ -3,7 +3,7 @@
 # The next release of Debian for machines without a network: its real list of packages, and those of them that an upgrade needs.
 
 readonly next_release=trixie
-readonly upgrading_guide=$repo/docs/guide/UPGRADING.md
+readonly upgrading_guide=$repo/docs/guide/HOSTS.md
 
 # Prints dpkg's status of a machine that has installed these packages.
 status_with() { # RELEASE PACKAGE...

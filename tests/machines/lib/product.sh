@@ -23,7 +23,7 @@ readonly default_network_packages="dnsmasq-base iptables"
 # What README wants of the third machine.
 readonly third_packages="corosync-qnetd openssh-server sudo"
 
-# What docs/guide/OPERATIONS.md speaks of. The programs for a UPS exclude each other.
+# What the everyday jobs of the guide need. The programs for a UPS exclude each other.
 readonly operations_packages="ovmf swtpm-tools virtnbdbackup"
 readonly ups_packages=("nut-server nut-client" apcupsd)
 

@@ -13,10 +13,13 @@ readme_steps() { # [PAGE]
 }
 # "SECTION BLOCK LINE" for each command of a page.
 blocks() { # PAGE
-	awk '/^## |^\*\*[0-9]\. / { section = tolower($0); sub(/^[^a-z]*/, "", section); sub(/\*\*.*/, "", section); gsub(/[^a-z]+/, "_", section); block = 0 }
+	awk '/^###? |^\*\*[0-9]\. / { section = tolower($0); sub(/^[^a-z]*/, "", section); sub(/\*\*.*/, "", section); gsub(/[^a-z]+/, "_", section); block = 0 }
 		/^    / { block += !inside; inside = 1; sub(/^ +/, ""); print section, block, $0; next }
 		{ inside = 0 }' "$1"
 }
+# The same for the sections that PATTERN matches. In place of none it prints a command that fails.
+blocks_of() { blocks "$repo/$1" | grep -E "^($2) " || echo "none 1 no-such-section"; } # PAGE PATTERN
+lines_of() { blocks_of "$1" "$2 ${3:-1}" | cut -d' ' -f3-; }                            # PAGE SECTION [BLOCK]
 
 hosts_of() { [ "$1" = both ] && echo host1 host2 || echo "$1"; }
 
