@@ -4,7 +4,7 @@
 # Lab: --qdevice
 # Lease: long
 # The fencing reports "off" for a host that is only cut off. Its guest then runs beside the new one until its lease ends, and must not
-# write (FAILURE-MODES.md, note 23). The lease is long, so that the two guests overlap on a slow machine too.
+# write (FAILURE-MODES.md, note 10). The lease is long, so that the two guests overlap on a slow machine too.
 
 primary=$(vm_host)
 second=$(other "$primary")
