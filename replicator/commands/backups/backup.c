@@ -24,7 +24,7 @@ static bool enter(struct backup *b, enum exit_code *code)
 static const char *saver_of(const char *name, struct status_overview *overview)
 {
 	const struct status_unit *unit = job_overview(overview, name);
-	return unit ? job_view_host(unit) : NULL;
+	return unit ? viewing_host(unit) : NULL;
 }
 
 static enum exit_code load_unit(const struct backup *b, struct vt_unitconf *conf)

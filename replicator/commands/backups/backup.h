@@ -5,7 +5,7 @@
 
 #include "backup/repository/save.h"
 #include "backup/segments/split.h"
-#include "commands/backups/viewing.h"
+#include "commands/backups/view/viewing.h"
 
 struct backup {
 	struct job job;

@@ -36,11 +36,11 @@ static int open_view(struct backup *b, const struct vt_unitconf *unit, struct vt
 	if (rc < 0)
 		return vt_fail(fail, rc, "cannot copy the unit's file to %s: %s", b->source,
 			       strerror(-rc));
-	rc = job_open_view(&b->job, &b->view, &options, b->repository.conf.freeze, fail);
+	rc = viewing_open(&b->job, &b->view, &options, b->repository.conf.freeze, fail);
 	if (rc != -ENOTSUP || !b->repository.conf.freeze)
 		return rc;
 	job_print(&b->job, "%s. It is saved as a power cut would leave it", fail->text);
-	return job_open_view(&b->job, &b->view, &options, false, fail);
+	return viewing_open(&b->job, &b->view, &options, false, fail);
 }
 
 /*

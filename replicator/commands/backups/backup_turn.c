@@ -71,7 +71,7 @@ int backup_check_may_continue(struct backup *b, bool saves, struct vt_fail *fail
 {
 	struct status_overview overview;
 	const struct status_unit *unit = job_overview(&overview, b->unit);
-	const char *host = unit ? job_view_host(unit) : NULL;
+	const char *host = unit ? viewing_host(unit) : NULL;
 	b->unreported_polls = unit ? 0 : b->unreported_polls + 1;
 	if (interrupted)
 		return vt_fail(fail, -EINTR, "it was interrupted");

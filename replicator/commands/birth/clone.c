@@ -10,7 +10,7 @@
 #include "base/text/xml.h"
 #include "base/unit_paths.h"
 #include "commands/backups/restore/prepare.h"
-#include "commands/backups/viewing.h"
+#include "commands/backups/view/viewing.h"
 #include "commands/birth/apart.h"
 #include "commands/birth/bitlocker.h"
 #include "commands/birth/disks.h"
@@ -91,7 +91,7 @@ static enum exit_code open_view(struct birth *b)
 	bool runs = def.live && !c->snapshot;
 	int rc = -ENOTSUP;
 	if (runs && c->freeze && def.agent_connected)
-		rc = job_open_view(b->job, &c->view, &options, true, &fail);
+		rc = viewing_open(b->job, &c->view, &options, true, &fail);
 	if (rc == -ENOTSUP && runs)
 		job_print(b->job,
 			  "gets the disks of %s as a power cut would leave them, because their "
@@ -99,7 +99,7 @@ static enum exit_code open_view(struct birth *b)
 			  "systems are not frozen",
 			  b->after);
 	if (rc == -ENOTSUP)
-		rc = job_open_view(b->job, &c->view, &options, false, &fail);
+		rc = viewing_open(b->job, &c->view, &options, false, &fail);
 	if (rc < 0)
 		return job_fail(b->job, "%s cannot be read: %s", b->after, fail.text);
 	return EX_DONE;

@@ -4,7 +4,7 @@
 
 #include "cluster/errand/claim.h"
 #include "commands/job/decide.h"
-#include "commands/backups/viewing.h"
+#include "commands/backups/view/viewing.h"
 
 static struct pacemaker_state crm;
 static struct status_unit unit;
@@ -120,17 +120,17 @@ static void test_a_paused_vm_moves_only_by_a_restart(void **)
 
 static void test_one_host_makes_the_views(void **)
 {
-	assert_string_equal(job_view_host(&unit), "h2");
+	assert_string_equal(viewing_host(&unit), "h2");
 	from->state = VT_MIRROR_SECOND;
-	assert_string_equal(job_view_host(&unit), "h1");
+	assert_string_equal(viewing_host(&unit), "h1");
 	from->state = VT_MIRROR_ALONE;
 	to->gone = true;
-	assert_string_equal(job_view_host(&unit), "h1");
+	assert_string_equal(viewing_host(&unit), "h1");
 	to->gone = false;
 	to->uptodate = 0;
-	assert_string_equal(job_view_host(&unit), "h1");
+	assert_string_equal(viewing_host(&unit), "h1");
 	from->resync.percent = 40;
-	assert_null(job_view_host(&unit));
+	assert_null(viewing_host(&unit));
 }
 
 static void test_a_warning_is_no_answer(void **)

@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * vmtwin drill, which test-boots a copy or a backup of a VM. drill.c chooses the host, and
- * drill_here.c does the work there.
+ * vmtwin drill, which test-boots a copy or a backup of a VM. command.c chooses the host, and
+ * here.c does the work there.
  */
-#ifndef VMTWIN_COMMANDS_BACKUPS_DRILL_H
-#define VMTWIN_COMMANDS_BACKUPS_DRILL_H
+#ifndef VMTWIN_COMMANDS_BACKUPS_DRILL_DRILL_H
+#define VMTWIN_COMMANDS_BACKUPS_DRILL_DRILL_H
 
 #include "commands/job/job.h"
 

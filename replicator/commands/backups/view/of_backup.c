@@ -10,7 +10,7 @@
  * restore of a deleted VM. So the folder's links and disks do not lead through it, and a view that
  * has lost it fails.
  */
-#include "commands/backups/view_backup.h"
+#include "commands/backups/view/of_backup.h"
 
 #include <errno.h>
 #include <sched.h>

@@ -18,13 +18,13 @@
 #include "base/marks/task.h"
 #include "base/text/shell.h"
 #include "base/unit_paths.h"
-#include "commands/backups/drill.h"
+#include "commands/backups/drill/drill.h"
 #include "commands/failure/fork.h"
 #include "backup/drill/drill.h"
 #include "backup/drill/end.h"
 #include "backup/drill/place.h"
 #include "protocol/ipc/ask_worker.h"
-#include "commands/backups/viewing.h"
+#include "commands/backups/view/viewing.h"
 #include "vm/trial/launch.h"
 
 #define WORKER_MS 5000
@@ -59,9 +59,9 @@ static int load_unit(struct source *s, struct vt_fail *fail)
 static int open_copy(struct source *s, const char *at, struct vt_fail *fail)
 {
 	if (load_unit(s, fail) < 0 ||
-	    job_open_view(s->job, &s->view,
-			  &(struct view_options){.unit = &s->conf, .directory = at}, false,
-			  fail) < 0)
+	    viewing_open(s->job, &s->view,
+			 &(struct view_options){.unit = &s->conf, .directory = at}, false,
+			 fail) < 0)
 		return fail->code;
 	s->has_view = s->counts = true;
 	snprintf(s->files, sizeof s->files, "%s", s->view.directory);

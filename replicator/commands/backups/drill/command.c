@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* vmtwin drill: parses the options, and chooses the host on which the drill runs. */
-#include "commands/backups/drill.h"
+#include "commands/backups/drill/drill.h"
 
 #include <poll.h>
 #include <signal.h>
@@ -15,7 +15,7 @@
 #include "commands/failure/fork.h"
 #include "backup/drill/drill.h"
 #include "backup/drill/end.h"
-#include "commands/backups/viewing.h"
+#include "commands/backups/view/viewing.h"
 
 #define SPACE "10G"
 #define SPACE_MIB_MAX (1ull << 30)
@@ -133,7 +133,7 @@ static const char *choose_host(struct job *job, const struct drill_options *w,
 		return w->side;
 	if (w->branch)
 		return keeps_branch(job->subject, w->branch) ? job->self : unit->host[1].name;
-	const char *host = job_view_host(unit);
+	const char *host = viewing_host(unit);
 	return host || !w->backup ? host : job->self;
 }
 

@@ -3,8 +3,8 @@
  * Mounts a backup as a folder for `vmtwin view --backup`. Only this process and its children see
  * the folder.
  */
-#ifndef VMTWIN_COMMANDS_BACKUPS_VIEW_BACKUP_H
-#define VMTWIN_COMMANDS_BACKUPS_VIEW_BACKUP_H
+#ifndef VMTWIN_COMMANDS_BACKUPS_VIEW_OF_BACKUP_H
+#define VMTWIN_COMMANDS_BACKUPS_VIEW_OF_BACKUP_H
 
 #include "backup/repository/mount.h"
 #include "base/conf/unitconf.h"

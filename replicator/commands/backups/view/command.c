@@ -11,8 +11,8 @@
 #include "base/conf/quantity.h"
 #include "base/paths.h"
 #include "base/text/shell.h"
-#include "commands/backups/view_backup.h"
-#include "commands/backups/viewing.h"
+#include "commands/backups/view/of_backup.h"
+#include "commands/backups/view/viewing.h"
 
 #define NOT_STARTED 127 /* as in a shell */
 #define BY_SIGNAL 128
@@ -71,7 +71,7 @@ static enum exit_code need_host(struct job *job)
 {
 	struct status_overview overview;
 	const struct status_unit *unit = job_overview(&overview, job->subject);
-	const char *host = unit ? job_view_host(unit) : NULL;
+	const char *host = unit ? viewing_host(unit) : NULL;
 	if (!host)
 		return job_fail(job, "no host has a copy that is up to date and at rest; see `%s`",
 				VT_SHELL("vmtwin", "status", job->subject));
@@ -91,7 +91,7 @@ static enum exit_code show(struct job *job, const struct vt_call *call, uint64_t
 		return EX_FAILED;
 	const struct view_options options = {.unit = &conf, .bytes_per_s = bytes_per_s};
 	int output = divert_output();
-	int rc = job_open_view(job, &v, &options, vt_given(call, "freeze"), &fail);
+	int rc = viewing_open(job, &v, &options, vt_given(call, "freeze"), &fail);
 	restore_output(output);
 	if (rc < 0)
 		return job_fail(job, "no view was made: %s", fail.text);

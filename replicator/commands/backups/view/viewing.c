@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-#include "commands/backups/viewing.h"
+#include "commands/backups/view/viewing.h"
 
 #include <errno.h>
 #include <poll.h>
@@ -11,7 +11,7 @@
 #define FREEZE_MS 120000 /* Windows may take a minute */
 #define FOLLOW_MS 50
 
-const char *job_view_host(const struct status_unit *unit)
+const char *viewing_host(const struct status_unit *unit)
 {
 	const struct status_host *primary = NULL, *secondary = NULL;
 	for (const struct status_host *h = unit->host; h < unit->host + 2; h++) {
@@ -68,8 +68,8 @@ static int open_quiesced(struct job *job, struct view *v, const struct view_opti
 	return rc;
 }
 
-int job_open_view(struct job *job, struct view *v, const struct view_options *options, bool freeze,
-		  struct vt_fail *fail)
+int viewing_open(struct job *job, struct view *v, const struct view_options *options, bool freeze,
+		 struct vt_fail *fail)
 {
 	struct status_overview overview;
 	const struct status_unit *unit = job_overview(&overview, options->unit->name);
