@@ -1,125 +1,12 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/*
- * `vmtwin backup`: parses the options, and decides which units are saved, when, and on which host.
- */
-#include "commands/backups/backup.h"
-
+/* `vmtwin backup`: parses the options, and calls the part that they name. */
 #include <errno.h>
-#include <stdlib.h>
-#include <string.h>
-#include <unistd.h>
 
 #include "base/files/dir.h"
-#include "base/text/advice.h"
 #include "base/unit_paths.h"
+#include "commands/backups/care/care.h"
+#include "commands/backups/save/save.h"
 #include "commands/job/gate.h"
-
-/* Returns false if this process has nothing more to do; *code is then the command's result. */
-static bool enter(struct backup *b, enum exit_code *code)
-{
-	return !job_detach(&b->job, code) && gate_pass(&b->job, code);
-}
-
-/* Returns the host that saves the unit now, or NULL. */
-static const char *saver_of(const char *name, struct status_overview *overview)
-{
-	const struct status_unit *unit = job_overview(overview, name);
-	return unit ? viewing_host(unit) : NULL;
-}
-
-static enum exit_code load_unit(const struct backup *b, struct vt_unitconf *conf)
-{
-	struct vt_fail fail = {};
-	int rc = vt_unitconf_load(conf, VT_UNIT_DIR, b->job.subject, &fail);
-	if (rc == -ENOENT)
-		return vt_error(EX_NO_ANSWER,
-				"no unit '%s' on this host; `vmtwin status` lists the units",
-				b->job.subject);
-	if (rc < 0)
-		return backup_failed(b, fail.text);
-	return EX_DONE;
-}
-
-static enum exit_code leave_to(struct backup *b, const char *host, const struct vt_unitconf *conf,
-			       bool named)
-{
-	if (b->frequent)
-		return backup_hash_only(b, conf);
-	if (named)
-		return job_relay_job(&b->job, host, ARGV("backup", conf->name));
-	job_set_interrupt_message("the backup goes on on the other host; `vmtwin status` shows it");
-	if (b->if_due)
-		return EX_DONE;
-	return job_relay(&b->job, host, ARGV("backup", conf->name));
-}
-
-static enum exit_code back_up(struct backup *b, const char *name, bool named)
-{
-	struct vt_unitconf conf;
-	struct status_overview overview;
-	b->job.subject = name;
-	b->job.changed = false;
-	if (!named && (backup_conf_skips(&b->repository.conf, name) ||
-		       (b->if_due && backup_is_done_tonight(b))))
-		return EX_DONE;
-	enum exit_code code = load_unit(b, &conf);
-	if (code != EX_DONE)
-		return code;
-	if (conf.drbd) {
-		if (named && !b->frequent)
-			return backup_failed(b, "it is on DRBD, of which vmtwin has no view");
-		return EX_DONE;
-	}
-	const char *host = saver_of(name, &overview);
-	if (!host || (job_is_relayed() && strcmp(host, b->job.self) != 0))
-		return backup_failed(b, VT_ADVICE(.text = "no copy can be read now, as during a "
-							  "resync or a takeover",
-						  .command = VT_SHELL("vmtwin", "status", name)));
-	if (strcmp(host, b->job.self) != 0)
-		return leave_to(b, host, &conf, named);
-	if (named && !b->frequent && !enter(b, &code))
-		return code;
-	return backup_save_here(b, &conf);
-}
-
-static enum exit_code hash(struct backup *b, const char *name)
-{
-	struct vt_unitconf conf;
-	b->job.subject = name;
-	enum exit_code code = load_unit(b, &conf);
-	if (code != EX_DONE || conf.drbd)
-		return code;
-	return backup_hash_only(b, &conf);
-}
-
-static bool is_due_for_hashing(const struct backup *b, const char *name)
-{
-	const struct backup_conf *conf = &b->repository.conf;
-	struct status_overview overview;
-	if (backup_conf_skips(conf, name) ||
-	    backup_is_fresh(conf, backup_last_attempt(name), time(NULL)))
-		return false;
-	const char *host = saver_of(name, &overview);
-	return host && strcmp(host, b->job.self) != 0;
-}
-
-/* Backs up `unit`, or all units if it is NULL. */
-static enum exit_code back_up_units(struct backup *b, const char *unit)
-{
-	enum exit_code code = EX_DONE;
-	if (unit)
-		code = back_up(b, unit, true);
-	else if (b->unit_count <= 0 && !b->if_due)
-		code = vt_error(EX_NO_ANSWER, "this host has no units; `vmtwin protect` makes one");
-	for (int i = 0; !unit && i < b->unit_count && !backup_is_interrupted(); i++)
-		if (back_up(b, b->units[i], false) != EX_DONE)
-			code = EX_FAILED;
-	backup_finish(b);
-	for (int i = 0; b->if_due && i < b->unit_count && !backup_is_interrupted(); i++)
-		if (is_due_for_hashing(b, b->units[i]) && hash(b, b->units[i]) != EX_DONE)
-			code = EX_FAILED;
-	return code;
-}
 
 /* Prints two lines: the digest of the settings or "none", and then what is wrong, if anything. */
 static enum exit_code probe(struct backup_repository *r)
@@ -185,18 +72,20 @@ enum exit_code backup_command(const struct vt_call *call)
 	/* One unit's job begins on the host that saves it. A repair or a deletion may ask, and the
 	 * timer is silent. */
 	bool enters_here = !call->unit && !repairs && !doomed && !b.if_due;
-	if (code != EX_DONE || (enters_here && !enter(&b, &code)))
+	if (code != EX_DONE || (enters_here && !backup_enter(&b, &code)))
 		return gate_close(&b.job, code);
 	if (repairs)
 		code = backup_check_and_repair(&b, &consent);
 	else if (doomed)
 		code = backup_list_and_delete(&b, doomed, consent.yes);
 	else if (hashes)
-		code = hash(&b, call->unit);
-	else if (check || deletes)
-		code = backup_check(&b, deletes);
+		code = backup_hash_unit(&b, call->unit);
+	else if (check)
+		code = backup_check(&b);
+	else if (deletes)
+		code = backup_delete_damaged(&b);
 	else
-		code = back_up_units(&b, call->unit);
+		code = backup_save_units(&b, call->unit);
 	return gate_close(&b.job, code);
 }
 

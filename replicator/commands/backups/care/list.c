@@ -3,7 +3,7 @@
 #include <string.h>
 #include <sys/param.h>
 
-#include "commands/backups/backup.h"
+#include "commands/backups/care/care.h"
 
 static void keep_wanted(struct backup_points *all, const struct backup_vm *vm)
 {

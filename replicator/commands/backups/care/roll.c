@@ -3,7 +3,7 @@
 #include <errno.h>
 
 #include "backup/repository/roll.h"
-#include "commands/backups/backup.h"
+#include "commands/backups/care/care.h"
 
 /* Each host keeps the newer one. Without the other host, a roll that is old only stops pruning. */
 void backup_exchange_rolls(struct backup *b)

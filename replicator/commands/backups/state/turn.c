@@ -9,7 +9,7 @@
 #include <string.h>
 
 #include "base/marks/task.h"
-#include "commands/backups/backup.h"
+#include "commands/backups/state/backup.h"
 #include "commands/job/ask.h"
 
 #define TURN_MS (24L * 3600 * 1000)

@@ -8,7 +8,7 @@
 
 #include "backup/repository/repair.h"
 #include "backup/repository/rescue.h"
-#include "commands/backups/backup.h"
+#include "commands/backups/care/care.h"
 
 #define NOT_REPAIRED "the repository was not repaired: "
 
@@ -63,7 +63,9 @@ static void print_rescue(const struct backup_repository *r, const struct rescue 
 	       plan->kept_at);
 }
 
-enum exit_code backup_rescue(struct backup *b, bool listed, const struct backup_consent *consent)
+/* It also works without the list of points, in which case `listed` is false. */
+static enum exit_code take_out_unreadable(struct backup *b, bool listed,
+					  const struct backup_consent *consent)
 {
 	struct backup_repository *r = &b->repository;
 	struct rescue plan;
@@ -175,7 +177,7 @@ static enum exit_code reindex(struct backup *b)
 	return EX_DONE;
 }
 
-enum exit_code backup_repair_damage(struct backup *b, const struct backup_consent *consent)
+static enum exit_code repair_damage(struct backup *b, const struct backup_consent *consent)
 {
 	if (!backup_read_back_and_report(b, true))
 		return EX_FAILED;
@@ -187,6 +189,27 @@ enum exit_code backup_repair_damage(struct backup *b, const struct backup_consen
 	if (reindex(b) != EX_DONE || !backup_assess_and_report(b))
 		return EX_FAILED;
 	return EX_DONE;
+}
+
+static enum exit_code list_and_repair(struct backup *b, const struct backup_consent *consent)
+{
+	struct vt_fail fail = {};
+	int rc = rescue_finish(&b->repository, &fail);
+	if (rc == 0)
+		rc = backup_take_stock(b, &fail);
+	if (rc < 0 && rc != -EUCLEAN)
+		return vt_error(EX_FAILED, "%s", fail.text);
+	if (take_out_unreadable(b, rc == 0, consent) != EX_DONE)
+		return EX_FAILED;
+	return repair_damage(b, consent);
+}
+
+enum exit_code backup_check_and_repair(struct backup *b, const struct backup_consent *consent)
+{
+	enum exit_code code = backup_begin_care(b);
+	if (code != EX_DONE)
+		return code;
+	return backup_end_care(b, list_and_repair(b, consent));
 }
 
 /* ---- --delete-damaged ------------------------------------------------------------------------ */
@@ -231,7 +254,7 @@ static int delete_points(struct backup *b, struct vt_fail *fail)
 	return backup_delete_incomplete(r, NULL, fail);
 }
 
-enum exit_code backup_delete_damaged(struct backup *b)
+static enum exit_code delete_damaged(struct backup *b)
 {
 	struct vt_fail fail = {};
 	if (b->reading.damage <= VT_DAMAGE_HEALED)
@@ -253,4 +276,17 @@ enum exit_code backup_delete_damaged(struct backup *b)
 	if (!backup_assess_and_report(b))
 		return EX_FAILED;
 	return EX_DONE;
+}
+
+enum exit_code backup_delete_damaged(struct backup *b)
+{
+	struct vt_fail fail = {};
+	enum exit_code code = backup_begin_care(b);
+	if (code != EX_DONE)
+		return code;
+	if (backup_take_stock(b, &fail) < 0)
+		code = vt_error(EX_FAILED, "%s", fail.text);
+	else
+		code = delete_damaged(b);
+	return backup_end_care(b, code);
 }

@@ -7,78 +7,12 @@
 #include <unistd.h>
 
 #include "base/files/lock.h"
-#include "base/marks/run_file.h"
 #include "base/text/text.h"
-#include "commands/backups/backup.h"
+#include "commands/backups/save/internal.h"
 
-/* The engines know a file by its full path, so a unit's stage is the same on both hosts. */
-#define STAGES VT_RUN_DIR "/backup"
-#define ATTEMPT ".hashed"
 #define SHOW_MS 1000
 /* A frequent backup spends at most this part of its interval on the night's share. */
 #define SHARE_PARTS 5
-
-int backup_stage_enter(struct backup *b, const char *unit)
-{
-	const char *stage = VT_WORD(STAGES "/%s", unit);
-	snprintf(b->source, sizeof b->source, STAGES "/%s/source", unit);
-	snprintf(b->split_at, sizeof b->split_at, STAGES "/%s/point", unit);
-	mkdir(STAGES, 0700);
-	mkdir(stage, 0700);
-	mkdir(b->source, 0700);
-	b->stage_lock = vt_try_lock_file(VT_WORD("%s/lock", stage));
-	if (b->stage_lock < 0)
-		return b->stage_lock;
-	unlink(VT_WORD("%s/" BACKUP_SECRETS, b->source)); /* of a backup that was killed */
-	return 0;
-}
-
-void backup_stage_leave(struct backup *b)
-{
-	close(b->stage_lock);
-}
-
-time_t backup_last_attempt(const char *unit)
-{
-	struct vt_kv kv;
-	vt_run_file_load(&kv, unit, ATTEMPT);
-	return vt_kv_long(&kv, "time", 0);
-}
-
-void backup_note_attempt(const char *unit)
-{
-	struct vt_kv kv;
-	vt_kv_init(&kv);
-	vt_kv_add(&kv, "time", "%lld", (long long)time(NULL));
-	vt_run_file_save(&kv, unit, ATTEMPT);
-}
-
-/* ---- doubts ---------------------------------------------------------------------------------- */
-
-/* A doubt that no backup has followed is not in the repository yet, so the new one takes it over.
- */
-void backup_record_doubt(struct backup *b, const char *unit, struct vt_outcome doubt)
-{
-	struct vt_outcome last;
-	if (vt_outcome_load(unit, VT_DOUBT, &last) && last.until &&
-	    backup_last_good(unit) < last.time) {
-		doubt.since = doubt.until ? MIN(doubt.since, last.since) : last.since;
-		doubt.until = MAX(doubt.until, last.until);
-	}
-	job_bar_end(&b->bar);
-	printf("%s: %s. Run `%s` on the VM's host, and see \"Doubtful backups\" in " BACKUP_GUIDE
-	       "\n",
-	       unit, doubt.text, VT_SHELL("vmtwin", "verify", unit));
-	backup_record(b, unit, VT_DOUBT, doubt);
-}
-
-/* Any earlier backup may have that segment. */
-void backup_record_misnamed(struct backup *b, const char *unit, const char *why)
-{
-	struct vt_outcome doubt = {.time = time(NULL), .until = time(NULL)};
-	g_strlcpy(doubt.text, why, sizeof doubt.text);
-	backup_record_doubt(b, unit, doubt);
-}
 
 /* Only the backups that this host has made since are affected. */
 static void record_strays(struct backup *b, const char *unit)
@@ -98,8 +32,6 @@ static void record_strays(struct backup *b, const char *unit)
 	backup_record_doubt(b, unit, doubt);
 	h->table->doubt = doubt.time;
 }
-
-/* ---- hashing --------------------------------------------------------------------------------- */
 
 static int on_progress(const struct hashing *h, struct vt_fail *fail)
 {
@@ -167,8 +99,8 @@ enum exit_code backup_hash_only(struct backup *b, const struct vt_unitconf *unit
 	struct vt_fail fail = {};
 	if (b->repository.conf.engine == BACKUP_COMMAND)
 		return EX_DONE;
-	mkdir(STAGES, 0700);
-	int lock = vt_try_lock_file(STAGES "/.hashing");
+	mkdir(BACKUP_STAGES, 0700);
+	int lock = vt_try_lock_file(BACKUP_STAGES "/.hashing");
 	if (lock >= 0 && backup_stage_enter(b, unit->name) == 0) {
 		b->rereads = false;
 		view_and_hash(b, unit, &fail);

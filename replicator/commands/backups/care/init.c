@@ -7,7 +7,7 @@
 #include "base/files/read_file.h"
 #include "base/files/replace.h"
 #include "base/text/question.h"
-#include "commands/backups/backup.h"
+#include "commands/backups/care/care.h"
 #include "commands/settings/share.h"
 
 #define SETTINGS_OF_BACKUPS (1u << SETTINGS_BACKUP | 1u << SETTINGS_PASSWORD)

@@ -12,7 +12,7 @@
 #include "base/files/dir.h"
 #include "base/marks/task.h"
 #include "base/unit_paths.h"
-#include "commands/backups/backup.h"
+#include "commands/backups/save/save.h"
 
 #define HEAD_START_MS 15000 /* for so long a backup has this host to itself */
 #define LOOK_MS 1000

@@ -1,12 +1,13 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* One unit's turn on this host: its backup, a second attempt, the record of it, and pruning. */
+/* One unit's turn on this host: its backup, a second attempt, and the record of it. */
 #include <errno.h>
 #include <poll.h>
 #include <string.h>
 #include <unistd.h>
 
 #include "base/marks/task.h"
-#include "commands/backups/backup.h"
+#include "commands/backups/care/care.h"
+#include "commands/backups/save/internal.h"
 
 #define NAME_POLL_MS 50
 
@@ -72,71 +73,14 @@ enum exit_code backup_failed(const struct backup *b, const char *why)
 	return vt_error(EX_FAILED, "%s: no backup was made: %s", b->job.subject, why);
 }
 
-/*
- * A damaged repository is not pruned: `keep` would delete whole backups and retain damaged ones.
- * Nor is one that is being read, since the engine would move data from under the reader.
- */
-static bool may_prune(const struct backup *b)
-{
-	char reader[CLAIM_NAME_MAX];
-	return backup_prunes(&b->repository.conf) && b->reading.damage <= VT_DAMAGE_HEALED &&
-	       !b->repository.unopened && !b->misses_points &&
-	       claim_find(CLAIM_OF_READER, "", reader) != 1;
-}
-
 /* Tries to remove the cause of `error`. Returns true if a second attempt may succeed. */
 static bool clear_the_way(struct backup *b, int error)
 {
-	struct vt_fail fail = {};
 	if (b->frequent || (error != -EUCLEAN && error != -ENOSPC) || !backup_be_alone(b))
 		return false;
 	if (error == -EUCLEAN && b->reading.damage != VT_DAMAGE_INSIDE)
 		return backup_read_back_and_report(b, true);
-	/*
-	 * Even without pruning, the leftovers of borg's failed attempt must be freed, or they would
-	 * block the next VM.
-	 */
-	bool tidies = b->repository.conf.engine == BACKUP_BORG && !b->reading.damage;
-	if (error != -ENOSPC || !(may_prune(b) || tidies))
-		return false;
-	int units = may_prune(b) && !b->has_made_room ? b->unit_count : 0;
-	b->has_made_room = true;
-	job_print(&b->job, "the repository is full; freeing what has expired or was left over");
-	int rc = backup_make_room(&b->repository, b->units, units, &fail);
-	if (rc < 0)
-		job_print(&b->job, "nothing was freed: %s", fail.text);
-	return rc == 0 && may_prune(b);
-}
-
-static void prune(struct backup *b)
-{
-	struct vt_fail fail = {};
-	struct backup_vm vm = {.unit = b->unit};
-	memcpy(vm.uuid, b->save.point.uuid, sizeof vm.uuid);
-	if (backup_prune(&b->repository, &vm, &fail) == 0)
-		b->has_pruned = true;
-	else
-		job_print(&b->job,
-			  "old backups were not pruned: %s. If the repository is append-only, "
-			  "write 'keep = all' into " VT_BACKUP_CONF,
-			  fail.text);
-}
-
-/* This host may still be hashing the unit, as the one that did not save it until now. */
-static int await_stage(struct backup *b, struct vt_fail *fail)
-{
-	int rc = backup_stage_enter(b, b->unit);
-	if (rc == -EWOULDBLOCK)
-		job_print(&b->job, "waiting until %s has ended its last hashing or backup of it",
-			  b->job.self);
-	for (; rc == -EWOULDBLOCK; rc = backup_stage_enter(b, b->unit)) {
-		if (backup_check_may_continue(b, true, fail) < 0)
-			return fail->code;
-		poll(NULL, 0, JOB_POLL_MS);
-	}
-	if (rc < 0)
-		return vt_fail(fail, rc, "cannot write to " VT_RUN_DIR ": %s", strerror(-rc));
-	return 0;
+	return error == -ENOSPC && backup_relieve_full(b);
 }
 
 /* A backup is named by the second at which it begins, and can take less than one. */
@@ -148,7 +92,7 @@ static bool is_name_taken(const struct backup *b, time_t now)
 
 static int attempt(struct backup *b, const struct vt_unitconf *unit, struct vt_fail *fail)
 {
-	int rc = await_stage(b, fail);
+	int rc = backup_stage_await(b, fail);
 	if (rc < 0)
 		return rc;
 	while (is_name_taken(b, time(NULL)))
@@ -201,16 +145,6 @@ static void print_saved(const struct backup *b)
 		  vt_duration_text(backup_took_s(b), took), read);
 }
 
-/* Pruning would hold up a unit's frequent backups, so theirs is left to the night. */
-static void tidy(struct backup *b)
-{
-	bool prunes_now = b->if_due || backup_conf_every_s(&b->repository.conf, b->unit) == 0;
-	backup_call_roll(b);
-	if (prunes_now && may_prune(b) && backup_be_alone(b))
-		prune(b);
-	backup_exchange_rolls(b);
-}
-
 static enum exit_code use_turn(struct backup *b, const struct vt_unitconf *unit)
 {
 	struct vt_fail fail = {};
@@ -239,7 +173,7 @@ static enum exit_code use_turn(struct backup *b, const struct vt_unitconf *unit)
 	print_saved(b);
 	b->has_saved = !b->frequent;
 	if (!b->frequent)
-		tidy(b);
+		backup_tidy(b);
 	return EX_DONE;
 }
 
@@ -254,19 +188,4 @@ enum exit_code backup_save_here(struct backup *b, const struct vt_unitconf *unit
 		close(b->task);
 	backup_end_turn(b);
 	return code;
-}
-
-void backup_finish(struct backup *b)
-{
-	struct vt_fail fail = {};
-	bool may_have_healed = b->has_saved && b->reading.damage == VT_DAMAGE_LACKING;
-	if ((!b->has_pruned && !may_have_healed) || backup_is_interrupted())
-		return;
-	b->job.subject = b->unit;
-	int rc = backup_take_turn(b, b->unit, &fail);
-	if (rc == 0 && backup_reassess(b) && b->has_pruned && may_prune(b))
-		rc = backup_compact(&b->repository, &fail);
-	backup_end_turn(b);
-	if (rc < 0)
-		job_print(&b->job, "the space of old backups was not freed: %s", fail.text);
 }

@@ -4,39 +4,10 @@
 #include <string.h>
 #include <sys/param.h>
 
-#include "backup/repository/rescue.h"
 #include "base/conf/digest.h"
-#include "commands/backups/backup.h"
-#include "monitoring/status/backups.h"
+#include "commands/backups/care/care.h"
 
 #define READINGS_MAX 3 /* of one VM's backups, in the search for one that is whole */
-
-void backup_record(const struct backup *b, const char *unit, enum vt_outcome_kind kind,
-		   struct vt_outcome outcome)
-{
-	int rc = vt_outcome_record(unit, kind, &outcome, NULL);
-	if (rc < 0)
-		job_print(&b->job,
-			  "the status will not show this result, which cannot be recorded: %s",
-			  strerror(-rc));
-}
-
-void backup_record_for_all(const struct backup *b, enum vt_outcome_kind kind,
-			   const struct vt_outcome *outcome)
-{
-	for (int i = 0; i < b->unit_count; i++)
-		backup_record(b, b->units[i], kind, *outcome);
-}
-
-struct vt_outcome backup_newest_outcome(const struct backup *b, enum vt_outcome_kind kind)
-{
-	struct vt_outcome found, one;
-	vt_outcome_load(VT_FORMER_UNIT, kind, &found);
-	for (int i = 0; i < b->unit_count; i++)
-		if (vt_outcome_load(b->units[i], kind, &one) && one.order > found.order)
-			found = one;
-	return found;
-}
 
 /*
  * Loads the newest result, because the other host may have read the repository back since this
@@ -60,19 +31,6 @@ void backup_print_known_damage(struct backup *b)
 		vt_error(EX_DONE, "%s", b->reading.text);
 }
 
-bool backup_is_unchecked(const struct backup *b)
-{
-	return backup_newest_outcome(b, VT_FAILED_READ_BACK).order >
-	       backup_newest_outcome(b, VT_READ_BACK).order;
-}
-
-time_t backup_last_good(const char *unit)
-{
-	struct status_backups recorded;
-	status_backups_load(&recorded, unit, "");
-	return status_good_backup_time(&recorded);
-}
-
 /*
  * While the damaged data is still there, the engines' checks may not say which backups use it. Then
  * a backup counts only if it can be read.
@@ -90,14 +48,6 @@ static const struct backup_point *find_last_whole(struct backup *b, const struct
 		point->damaged = true;
 	}
 	return NULL;
-}
-
-struct vt_outcome backup_outcome_of(const struct backup_point *point)
-{
-	struct vt_outcome outcome = {.time = point->moment};
-	if (point->partial)
-		g_strlcpy(outcome.text, "it lacks a disk or a key", sizeof outcome.text);
-	return outcome;
 }
 
 static void correct_last_good(struct backup *b, const char *unit, const char *why)
@@ -194,7 +144,7 @@ int backup_record_damage(struct backup *b, const char *what, struct vt_fail *fai
 	return fail->code;
 }
 
-static int list(struct backup *b, struct vt_fail *fail)
+int backup_take_stock(struct backup *b, struct vt_fail *fail)
 {
 	int rc = backup_list(&b->repository, fail);
 	if (rc == 0 && b->repository.old_tags)
@@ -234,7 +184,7 @@ int backup_list_and_check_if_due(struct backup *b, struct vt_fail *fail)
 		backup_call_roll(b);
 		return 0;
 	}
-	int rc = list(b, fail);
+	int rc = backup_take_stock(b, fail);
 	if (rc < 0)
 		return rc;
 	b->has_read = true;
@@ -269,8 +219,7 @@ static bool compare_newest_with_names(struct backup *b)
 	return are_sound;
 }
 
-/* Returns an exit code. After EX_DONE, end_check() must follow. */
-static enum exit_code begin_check(struct backup *b)
+enum exit_code backup_begin_care(struct backup *b)
 {
 	struct vt_fail fail = {};
 	if (backup_take_turn(b, b->unit_count > 0 ? b->units[0] : "", &fail) < 0)
@@ -279,61 +228,22 @@ static enum exit_code begin_check(struct backup *b)
 	return EX_DONE;
 }
 
-static enum exit_code end_check(struct backup *b, enum exit_code code)
+enum exit_code backup_end_care(struct backup *b, enum exit_code code)
 {
 	backup_exchange_rolls(b);
 	backup_end_turn(b);
 	return b->reading.damage <= VT_DAMAGE_HEALED && !b->misses_points ? code : EX_FAILED;
 }
 
-enum exit_code backup_check(struct backup *b, bool deletes)
+enum exit_code backup_check(struct backup *b)
 {
 	struct vt_fail fail = {};
-	enum exit_code code = begin_check(b);
+	enum exit_code code = backup_begin_care(b);
 	if (code != EX_DONE)
 		return code;
-	if (list(b, &fail) < 0)
+	if (backup_take_stock(b, &fail) < 0)
 		code = vt_error(EX_FAILED, "%s", fail.text);
-	else if (deletes)
-		code = backup_delete_damaged(b);
 	else if (!backup_read_back_and_report(b, true) || !compare_newest_with_names(b))
 		code = EX_FAILED;
-	return end_check(b, code);
-}
-
-enum exit_code backup_list_and_delete(struct backup *b, const char *what, bool yes)
-{
-	struct vt_fail fail = {};
-	enum exit_code code = begin_check(b);
-	if (code != EX_DONE)
-		return code;
-	if (list(b, &fail) < 0)
-		code = vt_error(EX_FAILED, "%s", fail.text);
-	else
-		code = backup_delete_named(b, what, yes);
-	if (code == EX_DONE && list(b, &fail) == 0 && backup_reassess(b))
-		backup_correct_last_good(b, "the last one was deleted");
-	end_check(b, code);
-	return code;
-}
-
-static enum exit_code list_and_repair(struct backup *b, const struct backup_consent *consent)
-{
-	struct vt_fail fail = {};
-	int rc = rescue_finish(&b->repository, &fail);
-	if (rc == 0)
-		rc = list(b, &fail);
-	if (rc < 0 && rc != -EUCLEAN)
-		return vt_error(EX_FAILED, "%s", fail.text);
-	if (backup_rescue(b, rc == 0, consent) != EX_DONE)
-		return EX_FAILED;
-	return backup_repair_damage(b, consent);
-}
-
-enum exit_code backup_check_and_repair(struct backup *b, const struct backup_consent *consent)
-{
-	enum exit_code code = begin_check(b);
-	if (code != EX_DONE)
-		return code;
-	return end_check(b, list_and_repair(b, consent));
+	return backup_end_care(b, code);
 }

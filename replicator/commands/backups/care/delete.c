@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* `vmtwin backup --delete`: deletes the backups that a person names. */
 #include "backup/repository/roll.h"
-#include "commands/backups/backup.h"
+#include "commands/backups/care/care.h"
 
 #define UUID_SHOWN 8 /* characters in the list */
 
@@ -66,7 +66,7 @@ static bool leaves_none(const struct backup_points *points, const char *what, co
 	return named > 0 && others == 0;
 }
 
-enum exit_code backup_delete_named(struct backup *b, const char *what, bool yes)
+static enum exit_code delete_named(struct backup *b, const char *what, bool yes)
 {
 	struct vt_fail fail = {};
 	struct backup_repository *r = &b->repository;
@@ -105,4 +105,20 @@ enum exit_code backup_delete_named(struct backup *b, const char *what, bool yes)
 	else if (backup_compact(r, &fail) < 0)
 		printf("the space is not freed yet: %s\n", fail.text);
 	return EX_DONE;
+}
+
+enum exit_code backup_list_and_delete(struct backup *b, const char *what, bool yes)
+{
+	struct vt_fail fail = {};
+	enum exit_code code = backup_begin_care(b);
+	if (code != EX_DONE)
+		return code;
+	if (backup_take_stock(b, &fail) < 0)
+		code = vt_error(EX_FAILED, "%s", fail.text);
+	else
+		code = delete_named(b, what, yes);
+	if (code == EX_DONE && backup_take_stock(b, &fail) == 0 && backup_reassess(b))
+		backup_correct_last_good(b, "the last one was deleted");
+	backup_end_care(b, code);
+	return code;
 }
