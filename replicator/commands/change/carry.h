@@ -3,7 +3,7 @@
 #ifndef VMTWIN_COMMANDS_CHANGE_CARRY_H
 #define VMTWIN_COMMANDS_CHANGE_CARRY_H
 
-#include "commands/run/disks.h"
+#include "commands/run/disks/disks.h"
 
 /*
  * Compares the definition xml with `before`, so that a fault which the VM has already prevents no

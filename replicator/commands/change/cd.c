@@ -8,7 +8,7 @@
 
 #include "commands/change/fetch.h"
 #include "commands/job/room.h"
-#include "commands/run/definition.h"
+#include "commands/run/disks/definition.h"
 #include "vm/disks/disks.h"
 #include "vm/disks/media.h"
 #include "vm/disks/restoring.h"

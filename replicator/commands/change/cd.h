@@ -8,7 +8,7 @@
 #define VMTWIN_COMMANDS_CHANGE_CD_H
 
 #include "commands/change/fetch.h"
-#include "commands/run/disks.h"
+#include "commands/run/disks/disks.h"
 
 /* Finds the file, and what would prevent the change. */
 enum exit_code cd_check(struct disks *d, struct fetch *file);

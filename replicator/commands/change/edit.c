@@ -6,7 +6,7 @@
 #include <errno.h>
 
 #include "commands/change/carry.h"
-#include "commands/run/definition.h"
+#include "commands/run/disks/definition.h"
 #include "vm/disks/disks.h"
 #include "vm/disks/media.h"
 

@@ -6,7 +6,7 @@
 
 #include "commands/change/carry.h"
 #include "commands/change/cd.h"
-#include "commands/run/definition.h"
+#include "commands/run/disks/definition.h"
 #include "vm/definition/resize.h"
 #include "vm/disks/disks.h"
 

@@ -13,7 +13,7 @@
 #include "base/logs/unit_log.h"
 #include "base/unit_paths.h"
 #include "commands/change/references.h"
-#include "commands/run/definition.h"
+#include "commands/run/disks/definition.h"
 #include "vm/inventory/edits.h"
 #include "vm/running/connect.h"
 #include "vm/running/domain.h"

@@ -6,7 +6,7 @@
 #ifndef VMTWIN_COMMANDS_SNAPSHOT_SNAPSHOT_H
 #define VMTWIN_COMMANDS_SNAPSHOT_SNAPSHOT_H
 
-#include "commands/run/disks.h"
+#include "commands/run/disks/disks.h"
 #include "vm/snapshot/files.h"
 #include "vm/snapshot/overlays.h"
 

@@ -5,7 +5,7 @@
 #include <signal.h>
 #include <unistd.h>
 
-#include "commands/run/definition.h"
+#include "commands/run/disks/definition.h"
 #include "commands/snapshot/snapshot.h"
 #include "vm/disks/disks.h"
 #include "vm/inventory/edits.h"

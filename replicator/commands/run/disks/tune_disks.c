@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* vmtwin tune-disks: gives the disks of an existing unit the settings that `protect` chooses. */
-#include "commands/run/disks.h"
+#include "commands/run/disks/disks.h"
 #include "vm/disks/disks.h"
 #include "vm/definition/tuning.h"
 

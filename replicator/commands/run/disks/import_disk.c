@@ -12,7 +12,7 @@
 #include "vm/definition/tuning.h"
 #include "vm/running/dirty_layer.h"
 #include "vm/running/domain.h"
-#include "commands/run/disks.h"
+#include "commands/run/disks/disks.h"
 #include "commands/job/room.h"
 #include "commands/job/rules.h"
 #include "vm/inventory/records.h"

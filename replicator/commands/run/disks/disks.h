@@ -3,8 +3,8 @@
  * The shared parts of the commands that change a VM's disks or its definition. They run on the
  * unit's primary. Functions that return an exit code have printed the error.
  */
-#ifndef VMTWIN_COMMANDS_RUN_DISKS_H
-#define VMTWIN_COMMANDS_RUN_DISKS_H
+#ifndef VMTWIN_COMMANDS_RUN_DISKS_DISKS_H
+#define VMTWIN_COMMANDS_RUN_DISKS_DISKS_H
 
 #include "base/conf/quantity.h"
 #include "vm/disks/layers.h"

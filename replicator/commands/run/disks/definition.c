@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-#include "commands/run/definition.h"
+#include "commands/run/disks/definition.h"
 
 #include <errno.h>
 

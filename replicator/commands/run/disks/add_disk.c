@@ -6,7 +6,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "commands/run/definition.h"
+#include "commands/run/disks/definition.h"
 #include "commands/job/gate.h"
 #include "commands/job/room.h"
 #include "commands/job/rules.h"

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-#include "commands/run/disks.h"
+#include "commands/run/disks/disks.h"
 
 #include <errno.h>
 #include <libvirt/virterror.h>

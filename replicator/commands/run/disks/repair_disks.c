@@ -4,7 +4,7 @@
 #include <stdlib.h>
 
 #include "commands/job/may_stop.h"
-#include "commands/run/disks.h"
+#include "commands/run/disks/disks.h"
 #include "vm/disks/dirty.h"
 #include "vm/inventory/next_start.h"
 #include "vm/running/dirty_layer.h"

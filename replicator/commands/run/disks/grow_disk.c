@@ -6,7 +6,7 @@
 
 #include "base/report/progress.h"
 #include "commands/job/room.h"
-#include "commands/run/disks.h"
+#include "commands/run/disks/disks.h"
 #include "vm/inventory/next_start.h"
 #include "vm/snapshot/overlays.h"
 

@@ -3,10 +3,10 @@
  * A job changes a VM's definition in libvirt, as a person would, whether the VM runs or is off.
  * These steps go before and after that. They return an exit code, and have printed the error.
  */
-#ifndef VMTWIN_COMMANDS_RUN_DEFINITION_H
-#define VMTWIN_COMMANDS_RUN_DEFINITION_H
+#ifndef VMTWIN_COMMANDS_RUN_DISKS_DEFINITION_H
+#define VMTWIN_COMMANDS_RUN_DISKS_DEFINITION_H
 
-#include "commands/run/disks.h"
+#include "commands/run/disks/disks.h"
 #include "vm/inventory/records.h"
 
 /*

@@ -6,7 +6,7 @@
 
 #include "commands/job/ask.h"
 #include "commands/job/gate.h"
-#include "commands/run/definition.h"
+#include "commands/run/disks/definition.h"
 #include "vm/disks/dependents.h"
 #include "vm/disks/disks.h"
 #include "vm/inventory/records.h"
