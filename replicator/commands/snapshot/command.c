@@ -1,83 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* vmtwin snapshot: parses the options, and lists snapshots. */
+/* vmtwin snapshot: parses the options, and runs the job that they name. */
 #include "base/text/text.h"
-#include "commands/job/ask.h"
 #include "commands/snapshot/snapshot.h"
-#include "monitoring/status/snapshots.h"
-#include "vm/running/domain.h"
-
-enum exit_code snapshot_need_line(const struct job *job, struct snapshot_line *line)
-{
-	struct vt_fail fail = {};
-	RECORDS_AUTO struct records *r =
-	    records_of_unit(&job->conf, job->conf.directory, job->conn);
-	if (snapshot_read_line(r, line, &fail) < 0)
-		return job_fail(job, "%s", fail.text);
-	return EX_DONE;
-}
-
-enum exit_code snapshot_check_no_libvirt_snapshots(const struct job *job,
-						   const struct vt_snapshots *line)
-{
-	if (line->libvirts == 0)
-		return EX_DONE;
-	return job_fail(job,
-			"the VM has snapshots of libvirt, which this could make unusable. `%s` on "
-			"the VM's host shows them; delete them first",
-			VT_SHELL("virsh", "snapshot-list", VM_DOMAIN_OF_UNIT(&job->conf)));
-}
-
-enum exit_code snapshot_check_name(const char *name)
-{
-	if (!name || vt_snapshot_name_ok(name))
-		return EX_DONE;
-	if (vt_word_in("delete list", name))
-		return vt_error(EX_BAD_USAGE, "'%s' is no name for a snapshot; do you mean --%s?",
-				name, name);
-	return vt_error(EX_BAD_USAGE,
-			"'%s' is no name for a snapshot. A name has at most %d letters (a to z), "
-			"digits, dots, dashes and underscores, and begins with a letter or a digit",
-			name, VT_SNAPSHOT_NAME);
-}
-
-/* ---- the list -------------------------------------------------------------------------------- */
-
-/* Returns true if a unit has some. */
-static bool list_libvirts(const struct status_list *list)
-{
-	bool found = false;
-	for (const struct status_unit *unit = list->unit; unit < list->unit + list->count; unit++) {
-		unsigned count = status_snapshots_of(unit)->libvirts;
-		if (count == 0)
-			continue;
-		printf("%s has %u snapshot%s of libvirt; see `%s` on the VM's host\n", unit->name,
-		       count, count == 1 ? "" : "s",
-		       VT_SHELL("virsh", "snapshot-list", VT_DOMAIN_HERE(unit->domain)));
-		found = true;
-	}
-	return found;
-}
-
-static enum exit_code list(const struct vt_call *call)
-{
-	struct vt_fail fail = {};
-	const char *unit = call->unit ? call->unit : "";
-	static struct status_sample seen; /* large */
-	if (call->unit)
-		job_refresh_status(unit, true);
-	int rc = status_inspect_mirrors(&seen, unit, &fail);
-	if (rc < 0)
-		return vt_error(ask_exit_code(rc), "%s", fail.text);
-	if (call->unit && seen.list.count == 0)
-		return vt_error(EX_NO_ANSWER,
-				"no unit '%s' on this host; `vmtwin status` lists the units", unit);
-	unsigned own = status_print_snapshots(stdout, &seen.list);
-	if (!list_libvirts(&seen.list) && own == 0)
-		printf("%s has no snapshot\n", call->unit ? unit : "this site");
-	return EX_DONE;
-}
-
-/* ---- the jobs -------------------------------------------------------------------------------- */
 
 struct run {
 	struct disks d;
@@ -126,7 +50,7 @@ enum exit_code snapshot_command(const struct vt_call *call)
 	if (check_usage(call, &run.order) != EX_DONE)
 		return EX_BAD_USAGE;
 	if (vt_given(call, "list"))
-		return list(call);
+		return snapshot_list(call);
 	return disks_run(call, vt_given(call, "delete") ? VT_JOB_MERGE : VT_JOB_SNAPSHOT, &run.d);
 }
 

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * vmtwin snapshot and vmtwin revert; vm/snapshot/line.h describes the files. Functions that return
- * an exit code have printed the error. Those that return int give 0, or a negative errno with fail.
+ * vmtwin snapshot and vmtwin revert; vm/snapshot/line.h describes the files. A file calls only
+ * those below it here. Functions that return an exit code have printed the error. Those that return
+ * int give 0, or a negative errno with fail.
  */
 #ifndef VMTWIN_COMMANDS_SNAPSHOT_SNAPSHOT_H
 #define VMTWIN_COMMANDS_SNAPSHOT_SNAPSHOT_H
@@ -21,6 +22,10 @@ struct snapshot_order {
 	bool may_freeze;
 };
 
+/* ---- list.c ---- */
+
+enum exit_code snapshot_list(const struct vt_call *call);
+
 /* ---- take.c and delete.c; the unit's primary is this host, and d->dom is NULL if the VM is off */
 
 /* Makes a snapshot, and prints the result. */
@@ -30,11 +35,36 @@ enum exit_code snapshot_take(struct disks *d, const struct snapshot_order *order
  * keeps its present state. It is no error if the VM has no snapshot, and none is named.
  */
 enum exit_code snapshot_delete(struct disks *d, const struct snapshot_order *order);
+
+/* ---- take_check.c ---- */
+
+unsigned snapshot_count_whole(const struct vt_snapshots *line);
+/* Checks that the line has room for a snapshot with this name, which may be NULL. */
+enum exit_code snapshot_check_line(const struct job *job, const struct vt_snapshots *line,
+				   const char *name);
+/* Checks that a revert could take the VM back, and that both hosts have room. */
+enum exit_code snapshot_check_vm(struct disks *d);
+/* Returns true if this disk of d->live gets an overlay. */
+bool snapshot_is_covered(const struct disks *d, const struct def_disk *live);
+
+/* ---- spent.c ---- */
+
+/* Gives up the line's snapshot `label`, unless that is NULL, and removes all that is not whole. */
+enum exit_code snapshot_remove_spent(struct disks *d, struct snapshot_line *line,
+				     const struct snapshot_label *label, enum vt_job_phase phase);
 /* Removes all that belongs to no whole snapshot, as a part of the job that makes one. */
 enum exit_code snapshot_tidy(struct disks *d);
 
 /* ---- merge.c and merge_off.c ---- */
 
+/* These merge and delete all spent overlays, of a VM that runs and of one that is off. */
+enum exit_code snapshot_merge_running(struct disks *d);
+enum exit_code snapshot_merge_off(struct disks *d);
+
+/* ---- merge_check.c ---- */
+
+/* Returns true if the VM runs, and a block job works on the disk. */
+bool snapshot_has_block_job(const struct disks *d, const struct inventory_disk *disk);
 /* Checks that the spent overlays of a disk can be merged. */
 enum exit_code snapshot_check_merge(struct disks *d, const struct records *r,
 				    const struct snapshot_line *line,
@@ -45,9 +75,6 @@ enum exit_code snapshot_check_merge(struct disks *d, const struct records *r,
  */
 enum exit_code snapshot_next_merge(struct disks *d, struct records *r, struct inventory_disk **disk,
 				   struct inventory_layer **overlay);
-/* These merge and delete all spent overlays, of a VM that runs and of one that is off. */
-enum exit_code snapshot_merge_running(struct disks *d);
-enum exit_code snapshot_merge_off(struct disks *d);
 
 /* ---- bitmaps.c ---- */
 
@@ -80,7 +107,7 @@ int snapshot_switch_images(struct disks *d, struct records *r,
 			   int (*change)(struct disks *d, void *ctx, struct vt_fail *fail),
 			   void *ctx, struct vt_fail *fail);
 
-/* ---- command.c ---- */
+/* ---- line.c ---- */
 
 /* Reads the line of job->unit, whose primary is this host. */
 enum exit_code snapshot_need_line(const struct job *job, struct snapshot_line *line);
