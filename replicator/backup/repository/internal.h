@@ -32,6 +32,8 @@
 void backup_series(char out[BACKUP_NAME_TEXT], const char *site, const char *unit);
 /* Sets point->name from the point's site, unit and moment. */
 void backup_name(struct backup_point *point);
+/* Returns the point's notes, with `between` between them, for g_free(). */
+char *backup_notes(const struct backup_point *point, char between);
 /*
  * Parses an engine's JSON list into `points`, oldest first, and ignores entries that vmtwin has not
  * made. Points of own_site are marked as own. The caller frees points->point. Returns 0, -EBADMSG
@@ -203,11 +205,9 @@ void engine_stop(pid_t pid, int signal_number);
  */
 void engine_site(char site[BACKUP_SITE_TEXT]);
 
-/* ---- save.c, save_borg.c, save_restic.c ---- */
+/* ---- save_borg.c, save_restic.c ---- */
 
 struct backup_save;
-/* Returns the point's notes, with `between` between them, for g_free(). */
-char *save_notes(const struct backup_point *point, char between);
 /* These do the work of backup_save(), which has named the point. */
 int save_with_borg(struct backup_save *s, const char *directory, struct vt_fail *fail);
 int save_with_restic(struct backup_save *s, const char *directory, struct vt_fail *fail);

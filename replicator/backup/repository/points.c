@@ -1,6 +1,10 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* Builds and parses the names of backups, decodes the engines' lists, and selects a backup. */
+/*
+ * Builds and parses the names and notes of backups, decodes the engines' lists, and selects a
+ * backup.
+ */
 #include <errno.h>
+#include <inttypes.h>
 #include <json-c/json_tokener.h>
 #include <stdlib.h>
 #include <string.h>
@@ -52,6 +56,21 @@ static bool take_name(struct backup_point *p, const char *name)
 		return false;
 	*p = found;
 	return true;
+}
+
+char *backup_notes(const struct backup_point *p, char between)
+{
+	GString *notes = g_string_new("");
+	g_string_printf(notes, BYTES_NOTE "%" PRIu64 "%c" FORMAT_NOTE "%lu%c" UUID_NOTE "%s",
+			p->data_bytes, between, p->format, between, p->uuid);
+	if (p->partial)
+		g_string_append_printf(notes, "%c" PARTIAL_NOTE, between);
+	if (p->frequent)
+		g_string_append_printf(notes, "%c" FREQUENT_NOTE, between);
+	if (p->doubts.until)
+		g_string_append_printf(notes, "%c" DOUBTS_NOTE "%lld-%lld", between,
+				       (long long)p->doubts.since, (long long)p->doubts.until);
+	return g_string_free(notes, false);
 }
 
 static void take_doubts(struct backup_point *p, const char *value)

@@ -6,7 +6,6 @@
 #include "backup/repository/save.h"
 
 #include <errno.h>
-#include <inttypes.h>
 #include <string.h>
 
 #include "backup/repository/internal.h"
@@ -36,21 +35,6 @@ static int run_command(const struct backup_save *s, const char *directory, struc
 	if (rc < 0)
 		return rc;
 	return s->confirm(s->ctx, fail);
-}
-
-char *save_notes(const struct backup_point *p, char between)
-{
-	GString *notes = g_string_new("");
-	g_string_printf(notes, BYTES_NOTE "%" PRIu64 "%c" FORMAT_NOTE "%lu%c" UUID_NOTE "%s",
-			p->data_bytes, between, p->format, between, p->uuid);
-	if (p->partial)
-		g_string_append_printf(notes, "%c" PARTIAL_NOTE, between);
-	if (p->frequent)
-		g_string_append_printf(notes, "%c" FREQUENT_NOTE, between);
-	if (p->doubts.until)
-		g_string_append_printf(notes, "%c" DOUBTS_NOTE "%lld-%lld", between,
-				       (long long)p->doubts.since, (long long)p->doubts.until);
-	return g_string_free(notes, false);
 }
 
 int backup_save(struct backup_save *s, const char *directory, struct vt_fail *fail)

@@ -25,7 +25,7 @@
 /* The size of the path of a folder in which a repair keeps files. */
 #define BACKUP_KEPT_TEXT (VT_PATH_MAX + 64)
 
-/* ---- write.c ---- */
+/* ---- init.c and write.c ---- */
 
 /*
  * Creates an encrypted repository, and a random password if there is no password file. Returns 0,

@@ -70,7 +70,7 @@ static int keep_gate(void *ctx, struct vt_fail *fail)
 static int create_archive(struct backup_save *s, const char *directory, struct vt_fail *fail)
 {
 	char text[VT_CONF_FILE_MAX];
-	g_autofree char *notes = save_notes(&s->point, ' ');
+	g_autofree char *notes = backup_notes(&s->point, ' ');
 	struct gate g = {.save = s};
 	int rc = vt_read_file(VT_WORD("%s/" BACKUP_UNIT_FILE, directory), text, sizeof text, fail);
 	if (rc < 0)

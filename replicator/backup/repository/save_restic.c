@@ -77,7 +77,7 @@ int save_with_restic(struct backup_save *s, const char *directory, struct vt_fai
 	struct backup_vm vm = {.unit = s->point.unit};
 	memcpy(vm.uuid, s->point.uuid, sizeof vm.uuid);
 	backup_series(series, s->point.site, s->point.unit);
-	g_autofree char *notes = save_notes(&s->point, ',');
+	g_autofree char *notes = backup_notes(&s->point, ',');
 	const struct backup_point *parent =
 	    backup_last_whole(&s->repository->points, &vm, s->point.moment);
 	const char *skips = parent && !s->damaged ? VT_WORD("--parent=%s", parent->id) : "--force";
