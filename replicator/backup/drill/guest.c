@@ -2,6 +2,7 @@
 /* Starts the guest of a drill, watches its boot, and determines the result. */
 #include <errno.h>
 #include <fcntl.h>
+#include <glib.h>
 #include <libvirt/libvirt-qemu.h>
 #include <libvirt/virterror.h>
 #include <poll.h>
@@ -25,10 +26,9 @@ static bool agent_answers(virDomainPtr dom)
 	DEF_AUTO struct def_vm def = def_query(dom, 0);
 	if (!def.agent_connected)
 		return false;
-	char *answer = virDomainQemuAgentCommand(dom, "{\"execute\":\"guest-ping\"}", PING_S, 0);
-	bool answers = answer != NULL;
-	free(answer);
-	return answers;
+	g_autofree char *answer =
+	    virDomainQemuAgentCommand(dom, "{\"execute\":\"guest-ping\"}", PING_S, 0);
+	return answer != NULL;
 }
 
 static int put_bytes([[maybe_unused]] virStreamPtr stream, const char *bytes, size_t len, void *fd)
@@ -45,12 +45,11 @@ static bool take_picture(const struct drill *d, virDomainPtr dom)
 	if (fd < 0)
 		return false;
 	virStreamPtr stream = virStreamNew(virDomainGetConnect(dom), 0);
-	char *type = NULL;
+	g_autofree char *type = NULL;
 	if (stream)
 		type = virDomainScreenshot(dom, stream, 0, 0);
 	bool taken = type && virStreamRecvAll(stream, put_bytes, &fd) == 0 &&
 		     virStreamFinish(stream) == 0 && strcmp(type, "image/png") == 0;
-	free(type);
 	if (stream)
 		virStreamFree(stream);
 	close(fd);

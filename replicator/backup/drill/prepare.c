@@ -5,6 +5,7 @@
  */
 #include <errno.h>
 #include <fcntl.h>
+#include <glib.h>
 #include <inttypes.h>
 #include <stdlib.h>
 #include <sys/mount.h>
@@ -214,7 +215,7 @@ int drill_prepare(const struct drill *d, struct trial_launch *launch, struct vt_
 			       "a restore is under way or half done; finish it first");
 	if (drill_mount_files(d->unit, d->files, fail) != 0)
 		return fail->code;
-	char *xml = read_definition(&m);
+	g_autofree char *xml = read_definition(&m);
 	if (!xml)
 		return fail->code;
 	DEF_AUTO struct def_vm def = def_read(xml);

@@ -214,14 +214,12 @@ static int check_retries(const struct engine_call *c, const char *name, bool han
 	const struct backup_conf *conf = &c->repository->conf;
 	if (conf->engine != BACKUP_RESTIC)
 		return 0;
-	char *errors = engine_text(c->errors);
-	int rc = 0;
+	g_autofree char *errors = engine_text(c->errors);
 	if (errors && (output_reports_endless_retries(errors) ||
 		       (hangs && output_reports_unreadable(errors))))
-		rc = output_explain_failure(conf, backup_host_name(),
-					    VT_WORD("%s was stopped", name), errors, fail);
-	free(errors);
-	return rc;
+		return output_explain_failure(conf, backup_host_name(),
+					      VT_WORD("%s was stopped", name), errors, fail);
+	return 0;
 }
 
 /* What is known of an engine while it runs. */
@@ -320,19 +318,17 @@ static int judge(const struct engine_call *c, const char *name, struct vt_fail *
 	waitpid(c->pid, &status, 0);
 	if (status == 0)
 		return 0;
-	char *stderr_text = engine_text(c->errors);
+	g_autofree char *stderr_text = engine_text(c->errors);
 	if (stderr_text && c->repository->conf.engine == BACKUP_COMMAND) {
 		vt_replace_control_chars(stderr_text);
 		fputs(stderr_text, stderr);
 	}
-	int rc = output_explain_failure(&c->repository->conf, backup_host_name(),
-					VT_WORD("%s has ended with %s %d", name,
-						WIFEXITED(status) ? "exit code" : "signal",
-						WIFEXITED(status) ? WEXITSTATUS(status)
-								  : WTERMSIG(status)),
-					stderr_text ? stderr_text : "", fail);
-	free(stderr_text);
-	return rc;
+	return output_explain_failure(&c->repository->conf, backup_host_name(),
+				      VT_WORD("%s has ended with %s %d", name,
+					      WIFEXITED(status) ? "exit code" : "signal",
+					      WIFEXITED(status) ? WEXITSTATUS(status)
+								: WTERMSIG(status)),
+				      stderr_text ? stderr_text : "", fail);
 }
 
 static int start(struct engine_call *c, const char *const *argv, int output)

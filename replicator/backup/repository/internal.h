@@ -36,8 +36,8 @@ void backup_name(struct backup_point *point);
 char *backup_notes(const struct backup_point *point, char between);
 /*
  * Parses an engine's JSON list into `points`, oldest first, and ignores entries that vmtwin has not
- * made. Points of own_site are marked as own. The caller frees points->point. Returns 0, -EBADMSG
- * or -ENOMEM.
+ * made. Points of own_site are marked as own. The caller frees points->point. Returns 0 or
+ * -EBADMSG.
  */
 int backup_points_decode(struct backup_points *points, enum backup_engine engine, const char *json,
 			 const char *own_site);

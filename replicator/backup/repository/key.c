@@ -4,7 +4,6 @@
  * full disk a server before 1.2.2 can destroy it. So can a bad sector.
  */
 #include <errno.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include "backup/repository/internal.h"
@@ -55,19 +54,16 @@ static int keep(const char *key, struct vt_fail *fail)
 int key_keep_copy(const struct backup_repository *r, struct vt_fail *fail)
 {
 	struct vt_fail why = {};
-	char *key = NULL, *errors = NULL;
+	g_autofree char *key = NULL;
+	g_autofree char *errors = NULL;
 	struct engine_call call = {.repository = r,
 				   .words = ARGV("key", "export", "::"),
 				   .stdout_text = &key,
 				   .stderr_text = &errors};
 	int rc = engine_run(&call, &why);
 	if (rc == 0)
-		rc = keep(key, fail);
-	else if (errors && strstr(errors, "for unencrypted repositories"))
-		rc = 0;
-	else
-		vt_fail(fail, rc, "%s", why.text);
-	free(errors);
-	free(key);
-	return rc;
+		return keep(key, fail);
+	if (errors && strstr(errors, "for unencrypted repositories"))
+		return 0;
+	return vt_fail(fail, rc, "%s", why.text);
 }

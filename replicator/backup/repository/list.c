@@ -12,7 +12,9 @@
 static int list(struct backup_repository *r, bool notes, struct vt_fail *fail)
 {
 	const struct backup_conf *conf = &r->conf;
-	char site[BACKUP_SITE_TEXT], *json = NULL, *errors = NULL;
+	char site[BACKUP_SITE_TEXT];
+	g_autofree char *json = NULL;
+	g_autofree char *errors = NULL;
 	const struct backup_points earlier = r->points;
 	if (conf->engine == BACKUP_COMMAND)
 		return vt_fail(fail, -ENOTSUP,
@@ -42,8 +44,6 @@ static int list(struct backup_repository *r, bool notes, struct vt_fail *fail)
 	backup_points_inherit(&r->points, &earlier);
 	backup_mark_doubtful(&r->points);
 	free(earlier.point);
-	free(errors);
-	free(json);
 	return rc;
 }
 

@@ -32,9 +32,9 @@ struct backup_vm backup_vm_of(const char *unit)
 	struct vt_fail doubt;
 	if (vt_unitconf_load(&conf, VT_UNIT_DIR, unit, NULL) < 0)
 		return vm;
-	char *xml = vm_read_file(VT_WORD("%s/data/%s.xml", conf.store, conf.domain), &doubt, NULL);
+	g_autofree char *xml =
+	    vm_read_file(VT_WORD("%s/data/%s.xml", conf.store, conf.domain), &doubt, NULL);
 	take_uuid(vm.uuid, xml);
-	free(xml);
 	if (!vm.uuid[0]) /* a lost definition is a reason for a restore */
 		vt_domain_uuid_here(conf.domain, vm.uuid);
 	return vm;
@@ -43,7 +43,7 @@ struct backup_vm backup_vm_of(const char *unit)
 /* Reads the notes of one archive, which a list of names lacks. */
 static void read_notes(const struct backup_repository *r, struct backup_point *p)
 {
-	char *json = NULL;
+	g_autofree char *json = NULL;
 	struct backup_points one = {.count = 0};
 	struct engine_call call = {.repository = r, .stdout_text = &json};
 	call.words =
@@ -53,7 +53,6 @@ static void read_notes(const struct backup_repository *r, struct backup_point *p
 	if (rc == 0 && json && backup_points_decode(&one, BACKUP_BORG, json, "") == 0)
 		backup_points_inherit(&(struct backup_points){.point = p, .count = 1}, &one);
 	free(one.point);
-	free(json);
 }
 
 /* Returns -ENOENT if the point has no such file. The caller frees *text, also after a failure. */
@@ -72,15 +71,14 @@ static int read_text(const struct backup_repository *r, const struct backup_poin
 static void read_definition(const struct backup_repository *r, struct backup_point *p)
 {
 	struct vt_unitconf conf;
-	char *settings = NULL, *xml = NULL;
+	g_autofree char *settings = NULL;
+	g_autofree char *xml = NULL;
 	int rc = read_text(r, p, BACKUP_UNIT_FILE, &settings);
 	if (rc == 0)
 		rc = vt_unitconf_parse(&conf, p->unit, settings, BACKUP_UNIT_FILE, NULL);
 	p->holds_no_vm = rc == -ENOENT;
 	if (rc >= 0 && read_text(r, p, VT_WORD(BACKUP_FILES "/%s.xml", conf.domain), &xml) == 0)
 		take_uuid(p->uuid, xml);
-	free(settings);
-	free(xml);
 	if (!p->uuid[0])
 		return;
 	mkdir(VT_CACHE_DIR, 0700);

@@ -185,10 +185,9 @@ int backup_points_decode(struct backup_points *points, enum backup_engine engine
 	struct json_object *all = json_tokener_parse(json);
 	const struct json_object *list = list_in(all, engine);
 	size_t count = vt_json_count(list);
-	bool is_list = json_object_is_type(list, json_type_array);
 	*points = (struct backup_points){.point = NULL};
-	if (is_list)
-		points->point = calloc(count + 1, sizeof *points->point);
+	if (json_object_is_type(list, json_type_array))
+		points->point = g_new0(struct backup_point, count + 1);
 	for (size_t i = 0; points->point && i < count; i++) {
 		struct backup_point p = {.format = 1};
 		bool ours;
@@ -203,7 +202,7 @@ int backup_points_decode(struct backup_points *points, enum backup_engine engine
 	points->encrypted = is_encrypted(all, engine);
 	json_object_put(all);
 	if (!points->point)
-		return is_list ? -ENOMEM : -EBADMSG;
+		return -EBADMSG;
 	qsort(points->point, points->count, sizeof *points->point, by_moment);
 	apply_all_receipts(points);
 	return 0;

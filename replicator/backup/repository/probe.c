@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Checks that this host could use the repository, for `vmtwin check`. */
 #include <errno.h>
-#include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
@@ -21,7 +20,7 @@ static int until_probe_ends(void *end_ns, struct vt_fail *fail)
 
 static int probe_mount(const struct backup_repository *r, struct vt_fail *fail)
 {
-	char *info = NULL;
+	g_autofree char *info = NULL;
 	if (r->conf.engine == BACKUP_BORG)
 		engine_run(&(struct engine_call){.repository = r,
 						 .words = ARGV("debug", "info"),
@@ -31,7 +30,6 @@ static int probe_mount(const struct backup_repository *r, struct vt_fail *fail)
 	/* restic knows the program only by its old name. */
 	if (r->conf.engine == BACKUP_RESTIC && access("/bin/fusermount", X_OK) < 0)
 		package = "fuse3";
-	free(info);
 	if (package)
 		return output_explain_cannot_mount(backup_host_name(), package, fail);
 	return 0;

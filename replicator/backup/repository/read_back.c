@@ -31,8 +31,7 @@ struct reading {
 
 static int check(struct reading *g, const char *const *words, uint32_t silent_s)
 {
-	free(g->output);
-	g->output = NULL;
+	g_clear_pointer(&g->output, free);
 	int rc =
 	    ENGINE_WRITE(g->r, g->fail, words, .stderr_text = &g->output, .silent_s = silent_s);
 	g->r->unreadable = rc == -EUCLEAN && g->output && output_reports_unreadable(g->output);
@@ -93,14 +92,13 @@ static int assess_borg(struct reading *g)
 
 static void mark_users(struct reading *g, const char *option, const struct object_ids *ids)
 {
-	char *found = NULL;
+	g_autofree char *found = NULL;
 	struct engine_call call = {.repository = g->r,
 				   .stdout_text = &found,
 				   .words = WITH_IDS(ids, "find", RESTIC_READS, option)};
 	if (ids->count > 0)
 		engine_run(&call, NULL);
 	output_mark_found_snapshots(found ? found : "", &g->r->points);
-	free(found);
 }
 
 static void mark_users_of_unreadable(struct reading *g)
@@ -235,15 +233,12 @@ int backup_assess(struct backup_repository *r, struct vt_outcome *state, struct 
 	return rc;
 }
 
-static int forget_findings(struct backup_repository *r, struct vt_fail *fail)
+static void forget_findings(struct backup_repository *r)
 {
 	for (size_t i = 0; i < r->points.count; i++)
 		r->points.point[i].damaged = false;
-	free(r->findings);
-	r->findings = calloc(1, sizeof *r->findings);
-	if (!r->findings)
-		return vt_fail(fail, -ENOMEM, "no memory");
-	return 0;
+	g_free(r->findings);
+	r->findings = g_new0(struct backup_findings, 1);
 }
 
 int backup_read_back(struct backup_repository *r, struct vt_outcome *state, bool all,
@@ -253,8 +248,9 @@ int backup_read_back(struct backup_repository *r, struct vt_outcome *state, bool
 	bool borg = r->conf.engine == BACKUP_BORG;
 	bool was_inside = state->damage == VT_DAMAGE_INSIDE;
 	all |= was_inside || backup_is_small(&r->points);
-	int rc = forget_findings(r, fail);
-	if (rc == 0 && borg)
+	forget_findings(r);
+	int rc = 0;
+	if (borg)
 		rc = key_keep_copy(r, fail);
 	if (rc == 0 && borg)
 		rc = read_borg(&g, all, state->shares);

@@ -19,13 +19,12 @@
 
 int backup_count_foreign(const struct backup_repository *r, size_t *count, struct vt_fail *fail)
 {
-	char *json = NULL;
+	g_autofree char *json = NULL;
 	struct engine_call call = {.repository = r, .stdout_text = &json};
 	call.words = r->conf.engine == BACKUP_BORG ? ARGV("list", "--bypass-lock", "--json")
 						   : ARGV("snapshots", RESTIC_READS, "--json");
 	int rc = engine_run(&call, fail);
 	long all = rc == 0 && json ? backup_archives_count(r->conf.engine, json) : -1;
-	free(json);
 	if (rc < 0)
 		return rc;
 	if (all < 0)
@@ -49,15 +48,12 @@ static bool same_ids(const struct object_ids *a, const struct object_ids *b)
 static int confirm_by_reading(struct backup_repository *r, struct vt_outcome *state,
 			      struct vt_fail *fail)
 {
-	struct backup_findings *first = r->findings;
-	r->findings = NULL;
+	g_autofree struct backup_findings *first = g_steal_pointer(&r->findings);
 	int rc = backup_read_back(r, state, true, fail);
-	bool same = rc == 0 && state->damage == VT_DAMAGE_INSIDE &&
-		    same_ids(&first->bad, &r->findings->bad) &&
-		    same_ids(&first->missing, &r->findings->missing);
-	free(first);
 	if (rc < 0)
 		return rc;
+	bool same = state->damage == VT_DAMAGE_INSIDE && same_ids(&first->bad, &r->findings->bad) &&
+		    same_ids(&first->missing, &r->findings->missing);
 	if (!same)
 		return vt_fail(fail, -EAGAIN,
 			       "two readings have different results" BACKUP_UNRELIABLE);
@@ -85,14 +81,12 @@ static int confirm_file(const struct backup_repository *r, const char *id, struc
 
 static bool can_salvage_packs(const struct backup_repository *r)
 {
-	char *help = NULL;
+	g_autofree char *help = NULL;
 	struct engine_call call = {.repository = r,
 				   .words = ARGV("repair", "packs", "--help"),
 				   .stdout_text = &help};
-	bool can = engine_run(&call, NULL) == 0 && help && strstr(help, "repair packs") &&
-		   !strcasestr(help, "experimental");
-	free(help);
-	return can;
+	return engine_run(&call, NULL) == 0 && help && strstr(help, "repair packs") &&
+	       !strcasestr(help, "experimental");
 }
 
 static void choose_kept_at(const struct backup_repository *r, struct backup_repair *plan)
@@ -154,7 +148,7 @@ static int repair_borg(const struct backup_repository *r, const struct backup_re
 			       "check the rights",
 			       kept_at, strerror(-rc));
 	}
-	char *output = NULL;
+	g_autofree char *output = NULL;
 	rc = ENGINE_WRITE(r, fail, ARGV("check", "--repository-only", "--repair"),
 			  .variables = ARGV("BORG_CHECK_I_KNOW_WHAT_I_AM_DOING=YES"),
 			  .stderr_text = &output, .silent_s = SERVER_WORKS_S);
@@ -162,7 +156,6 @@ static int repair_borg(const struct backup_repository *r, const struct backup_re
 		vt_fail(fail, rc,
 			"the repository is append-only. Copy it, run 'borg check --repository-only "
 			"--repair' on its machine, and then run `vmtwin backup --check`");
-	free(output);
 	if (kept_at[0])
 		files_drop_unchanged(r->conf.target, kept_at);
 	return rc;

@@ -3,7 +3,6 @@
 #include <assert.h>
 #include <errno.h>
 #include <linux/sockios.h>
-#include <stdlib.h>
 #include <string.h>
 #include <sys/ioctl.h>
 #include <sys/socket.h>
@@ -36,15 +35,12 @@ struct gate {
 /* borg skips a file that it cannot read or store, and only lists it in its messages. */
 static int check_all_read(const struct gate *g, struct vt_fail *fail)
 {
-	char *output = engine_text(g->call.errors);
-	bool all = output && !strstr(output, "\nE " BACKUP_FILES) &&
-		   !strstr(output, "\nE " SEGMENTS_FOLDER);
-	int rc = 0;
-	if (!all)
-		rc = output_explain_failure(&g->save->repository->conf, backup_host_name(),
-					    "borg has left a file out", output ? output : "", fail);
-	free(output);
-	return rc;
+	g_autofree char *output = engine_text(g->call.errors);
+	if (output && !strstr(output, "\nE " BACKUP_FILES) &&
+	    !strstr(output, "\nE " SEGMENTS_FOLDER))
+		return 0;
+	return output_explain_failure(&g->save->repository->conf, backup_host_name(),
+				      "borg has left a file out", output ? output : "", fail);
 }
 
 static int keep_gate(void *ctx, struct vt_fail *fail)
