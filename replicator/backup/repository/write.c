@@ -92,9 +92,9 @@ static int run_past_locks(struct engine_call *call, struct vt_fail *fail)
 	if (rc < 0)
 		return rc;
 	if (call->stdout_text)
-		free(*call->stdout_text);
+		g_clear_pointer(call->stdout_text, free);
 	if (call->stderr_text)
-		free(*call->stderr_text);
+		g_clear_pointer(call->stderr_text, free);
 	return engine_run(call, fail);
 }
 
