@@ -93,7 +93,7 @@ static bool moves_live(const char *unit)
 static enum exit_code may_follow(struct job *job, const struct forecast *plan)
 {
 	struct vt_unitconf conf;
-	char *changes = strdup(job->output);
+	g_autofree char *changes = g_strdup(job->output);
 	enum exit_code code = EX_DONE;
 	for (unsigned i = 0; plan && i < plan->actions && code == EX_DONE; i++) {
 		const struct forecast_action *a = &plan->action[i];
@@ -104,8 +104,7 @@ static enum exit_code may_follow(struct job *job, const struct forecast *plan)
 			code = job_may_stop(job, &(struct job_stop){conf.name, starts,
 								    .to = a->to[0] ? a->to : NULL});
 	}
-	snprintf(job->output, JOB_OUTPUT_MAX, "%s", changes ? changes : "");
-	free(changes);
+	g_strlcpy(job->output, changes, JOB_OUTPUT_MAX);
 	return code;
 }
 

@@ -5,6 +5,7 @@
  * forced era.
  */
 #include <errno.h>
+#include <glib.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -45,11 +46,9 @@ static enum exit_code refused(const char *unit, long rc, const char *why, const 
 				"was changed",
 				unit, unit);
 	int error = rc < 0 && rc > -4096 ? (int)-rc : EIO;
-	char *named = vt_with_names(why, unit, daemon_word(facts, "host"));
-	vt_error(EX_FAILED, "%s: refused: %s; nothing was changed", unit,
-		 named && *named ? named : strerror(error));
-	free(named);
-	return EX_FAILED;
+	g_autofree char *named = vt_with_names(why, unit, daemon_word(facts, "host"));
+	return vt_error(EX_FAILED, "%s: refused: %s; nothing was changed", unit,
+			named && *named ? named : strerror(error));
 }
 
 static void print_possible_loss(const char *unit, const struct vt_kv *facts)

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "commands/failure/lost.h"
 
+#include <glib.h>
 #include <poll.h>
 #include <stdlib.h>
 #include <string.h>
@@ -31,14 +32,13 @@ static enum exit_code refresh_site(struct lost *l)
 	int rc = status_inspect_mirrors(&l->site, "", &fail);
 	if (rc < 0)
 		return vt_error(ask_exit_code(rc), "%s", fail.text);
-	struct pacemaker_state *crm = pacemaker_ask(PACEMAKER_JOB_TIMEOUT_MS, &fail);
+	g_autofree struct pacemaker_state *crm = pacemaker_ask(PACEMAKER_JOB_TIMEOUT_MS, &fail);
 	if (!crm && fail.code == PACEMAKER_LATE)
 		return vt_error(EX_FAILED, "%s; run this command again", fail.text);
 	l->answers = crm != NULL;
 	l->coordinator = crm && crm->coordinator;
 	if (crm)
 		status_inspect_vms(&l->site, crm);
-	free(crm);
 	return EX_DONE;
 }
 

@@ -370,13 +370,13 @@ static enum exit_code do_part(struct site *s)
 
 static bool start_part(struct site *s, const char *host, struct vt_fail *fail)
 {
-	char words[64], *output;
+	char words[64];
+	g_autofree char *output = NULL;
 	snprintf(words, sizeof words, "shutdown\n--site\n--within\n%dms%s", vt_ms_until(s->end_ns),
 		 s->stay_off ? "\n--stay-off" : "");
 	int code = errand_ask(ERRAND(host, "begin", "", NULL, words, CALL_MS), &output, fail);
 	if (code > 0)
 		vt_fail(fail, -EIO, "on %s: %.*s", host, (int)strcspn(output, "\n"), output);
-	free(output);
 	return code == 0;
 }
 

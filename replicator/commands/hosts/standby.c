@@ -215,9 +215,7 @@ static enum exit_code plan(struct standby *s)
 		job_refresh_status(last, true);
 	if (job_survey(job, "", &fail) != 0)
 		return job_fail(job, "%s", fail.text);
-	s->ahead = calloc(PACEMAKER_NODES_MAX, sizeof *s->ahead);
-	if (!s->ahead)
-		return job_fail(job, "out of memory");
+	s->ahead = g_new0(struct mover, PACEMAKER_NODES_MAX);
 	for (int i = 0; i < s->count; i++)
 		if (plan_unit(s, i, begun) != EX_DONE)
 			return EX_FAILED;
@@ -478,15 +476,13 @@ static enum exit_code await_trials(struct standby *s, const char *host)
 static bool still_installs(const struct job *job, const char *host)
 {
 	struct vt_fail ignored = {};
-	char *output = NULL;
+	g_autofree char *output = NULL;
 	const struct pacemaker_node *node = job_node(job, host);
 	if (strcmp(host, job->self) == 0)
 		return vt_is_installing();
 	if (!node || !node->online)
 		return false;
-	int code = errand_ask(ERRAND(host, "installing", ""), &output, &ignored);
-	free(output);
-	return code == VT_INSTALLING_EXIT;
+	return errand_ask(ERRAND(host, "installing", ""), &output, &ignored) == VT_INSTALLING_EXIT;
 }
 
 static enum exit_code leave(struct standby *s)
@@ -564,7 +560,7 @@ static enum exit_code run(const struct vt_call *call, enum vt_job_kind kind, str
 		code = job_fail(job, VT_UNIT_DIR " has more than %d units", VT_UNITS_MAX);
 	else
 		code = change(&s);
-	free(s.ahead);
+	g_free(s.ahead);
 	vt_unit_files_free(s.units, s.count);
 	return gate_close(job, code);
 }

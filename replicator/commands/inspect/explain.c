@@ -60,9 +60,8 @@ static void print_worker_text(FILE *out, const char *unit, const struct vt_kv *r
 			      const char *text)
 {
 	const char *host = vt_kv_get(reply, "host");
-	char *named = vt_with_names(text, unit, host ? host : "");
+	g_autofree char *named = vt_with_names(text, unit, host ? host : "");
 	fprintf(out, "%s\n", named ? named : text);
-	free(named);
 }
 
 /*
@@ -236,11 +235,10 @@ static void print_outage(FILE *out, const struct status_sample *site)
 	if (!u || u->host[0].vm_runs != 1 || u->host[0].state != VT_MIRROR_PRIM ||
 	    vt_unitconf_load(&conf, VT_UNIT_DIR, u->name, NULL) != 0)
 		return;
-	char *status = vm_status_read(conf.domain);
+	g_autofree char *status = vm_status_read(conf.domain);
 	const char *obstacle = vt_pause_obstacle(u->name, &room);
 	if (!obstacle)
 		obstacle = vm_pause_obstacle(status, conf.directory);
-	free(status);
 	fprintf(out, "if this host loses quorum or its lease: the VM is %s%s\n",
 		obstacle ? "ended, because "
 			 : "paused, and goes on unless the other host has taken it over",
@@ -256,7 +254,8 @@ static enum exit_code print_answer(FILE *out, const char *unit, const struct vt_
 	if (refused != 0 && refused != -ENOENT)
 		return vt_error(EX_NO_ANSWER, "%s: %s", unit, text ? text : DAEMON_NO_REASON);
 	struct vt_fail unseen = {};
-	struct pacemaker_state *crm = pacemaker_ask(PACEMAKER_STATUS_TIMEOUT_MS, &unseen);
+	g_autofree struct pacemaker_state *crm =
+	    pacemaker_ask(PACEMAKER_STATUS_TIMEOUT_MS, &unseen);
 	enum exit_code rc = EX_DONE;
 	if (refused == -ENOENT) {
 		rc = print_not_started(out, crm, &unseen, unit, text ? text : unit);
@@ -271,7 +270,6 @@ static enum exit_code print_answer(FILE *out, const char *unit, const struct vt_
 		if (brief)
 			fputs("(--verbose shows the details)\n", out);
 	}
-	free(crm);
 	return rc;
 }
 
@@ -297,7 +295,7 @@ static enum exit_code explain_as_json(const char *unit)
 	static const char *const facts[] = {"host", "peer",   "role",	  "state", "usable",
 					    "rule", "reason", "standing", "since", "loses"};
 	struct vt_kv reply;
-	char *text = NULL;
+	g_autofree char *text = NULL;
 	size_t len;
 	FILE *out = open_memstream(&text, &len);
 	if (!out)
@@ -308,14 +306,12 @@ static enum exit_code explain_as_json(const char *unit)
 	vt_json_text(document, "unit", unit);
 	for (size_t i = 0; i < sizeof facts / sizeof facts[0]; i++) {
 		const char *value = daemon_word(&reply, facts[i]);
-		char *named = vt_with_names(value, unit, daemon_word(&reply, "host"));
+		g_autofree char *named = vt_with_names(value, unit, daemon_word(&reply, "host"));
 		vt_json_text_or_null(document, facts[i], named ? named : value);
-		free(named);
 	}
 	vt_json_bool(document, "fork", vt_kv_long(&reply, "fork", 0) == 1);
 	vt_json_text(document, "text", text ? text : "");
 	vt_json_end(document, stdout);
-	free(text);
 	return code;
 }
 

@@ -109,10 +109,8 @@ static int ask_apart(const struct errand *errand, char **output, struct vt_fail 
 	}
 	vt_child_finish(pid, 3 * ANSWER_TIMEOUT_MS);
 	*fail = r->fail;
-	*output = strdup(r->text);
+	*output = g_strdup(r->text);
 	int code = r->code;
-	if (!*output)
-		code = vt_fail(fail, -ENOMEM, "out of memory");
 	munmap(r, sizeof *r);
 	return code;
 }
@@ -130,18 +128,16 @@ static bool ask_there(struct log *l, struct vt_fail *fail)
 	const struct errand errand = {s->host, "log", l->unit, .text = request,
 				      .timeout_ms = ANSWER_TIMEOUT_MS};
 	struct vt_unit_log_position mark;
-	char *text = NULL;
+	g_autofree char *text = NULL;
 	int code = ask_apart(&errand, &text, fail);
 	if (code > 0 && text)
 		vt_fail(fail, -EIO, "on %s: %.*s", s->host, (int)strcspn(text, "\n"), text);
 	if (code != 0 || !text ||
-	    sscanf(text, "%llu %llu %d", &mark.inode, &mark.offset, &cut) != 3) {
-		free(text);
+	    sscanf(text, "%llu %llu %d", &mark.inode, &mark.offset, &cut) != 3)
 		return false;
-	}
 	s->mark = mark;
-	s->text = text;
-	s->next = strchrnul(text, '\n');
+	s->text = g_steal_pointer(&text);
+	s->next = strchrnul(s->text, '\n');
 	s->next += *s->next == '\n';
 	if (cut)
 		vt_error(EX_DONE, "the older lines of %s are left out; run this there", s->host);

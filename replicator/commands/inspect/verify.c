@@ -88,9 +88,9 @@ static enum exit_code report(const char *unit, const struct vt_kv *end, bool jso
 {
 	struct vt_fail fail = {};
 	struct verification_report out;
-	struct vt_kv *page = malloc(sizeof *page);
+	g_autofree struct vt_kv *page = g_new(struct vt_kv, 1);
 	long from = 0, listed = vt_kv_long(end, "listed", 0);
-	int rc = page ? 0 : -ENOMEM;
+	int rc = 0;
 	verification_begin(&out, unit, end, json, begun);
 	while (rc == 0 && from < listed) {
 		rc = daemon_ask("verify-look", unit, "from", from, ANSWER_MS, page, &fail);
@@ -103,7 +103,6 @@ static enum exit_code report(const char *unit, const struct vt_kv *end, bool jso
 	}
 	verification_end(&out, unit, end);
 	fflush(stdout); /* so that errors appear after the report */
-	free(page);
 	if (rc != 0)
 		return vt_error(EX_FAILED, "%s: the list is incomplete: %s", unit,
 				fail.text[0] ? fail.text : strerror(-rc));

@@ -140,20 +140,16 @@ static int find_self(struct job *job, struct vt_fail *fail)
 	return rc;
 }
 
-static enum exit_code prepare(struct job *job)
+static void prepare(struct job *job)
 {
 	setvbuf(stdout, NULL, _IOLBF, 0);
-	job->output = calloc(1, JOB_OUTPUT_MAX);
-	if (!job->output)
-		return job_fail(job, "out of memory");
-	return EX_DONE;
+	job->output = g_malloc0(JOB_OUTPUT_MAX);
 }
 
 enum exit_code job_begin_without_cluster(struct job *job)
 {
 	struct vt_fail ignored = {};
-	if (prepare(job) != EX_DONE)
-		return EX_FAILED;
+	prepare(job);
 	find_self(job, &ignored);
 	return EX_DONE;
 }
@@ -161,8 +157,7 @@ enum exit_code job_begin_without_cluster(struct job *job)
 enum exit_code job_begin(struct job *job)
 {
 	struct vt_fail fail = {};
-	if (prepare(job) != EX_DONE)
-		return EX_FAILED;
+	prepare(job);
 	job_set_interrupt_message(JOB_NOT_BEGUN);
 	int rc = find_self(job, &fail);
 	if (rc < 0)
@@ -284,10 +279,10 @@ enum exit_code job_end(struct job *job, enum exit_code code)
 	errand_group_leave(&job->claim);
 	if (job->conn)
 		virConnectClose(job->conn);
-	free(job->site);
+	g_free(job->site);
 	job_unlock(job);
 	free(job->crm);
-	free(job->output);
+	g_free(job->output);
 	return code;
 }
 

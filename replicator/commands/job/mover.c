@@ -118,7 +118,7 @@ enum exit_code mover_plan(struct mover *m)
 	enum exit_code code = EX_DONE;
 	if (m->count == 0)
 		return EX_DONE;
-	char *cib = pacemaker_ask_cib(PACEMAKER_JOB_TIMEOUT_MS, &fail);
+	g_autofree char *cib = pacemaker_ask_cib(PACEMAKER_JOB_TIMEOUT_MS, &fail);
 	if (cib)
 		pacemaker_parse_dependencies(m->job->crm, cib);
 	/* The forecast has all VMs arrive at once, but these must not wait for each other. */
@@ -127,14 +127,12 @@ enum exit_code mover_plan(struct mover *m)
 			vm->pull = PULL_VM;
 	for (bool again = true; again;) {
 		again = false;
-		struct forecast *plan = foresee(m, cib, &fail);
+		g_autofree struct forecast *plan = foresee(m, cib, &fail);
 		if (plan)
 			code = strengthen(m, &plan->then, &again);
 		else
 			code = job_fail(m->job, "%s", fail.text);
-		free(plan);
 	}
-	free(cib);
 	return code;
 }
 
@@ -222,11 +220,9 @@ static bool goes_on(void *ctx, const struct status_unit *unit)
 	if (off && vt_boottime_ns() < h->ask_ns)
 		return true;
 	if (off) {
-		char *cib = pacemaker_ask_cib(PACEMAKER_JOB_TIMEOUT_MS, NULL);
-		struct forecast *plan = foresee(h->m, cib, NULL);
+		g_autofree char *cib = pacemaker_ask_cib(PACEMAKER_JOB_TIMEOUT_MS, NULL);
+		g_autofree struct forecast *plan = foresee(h->m, cib, NULL);
 		h->hopeless = plan && !forecast_runs_on(&plan->then, h->vm->rsc, h->m->to);
-		free(plan);
-		free(cib);
 	}
 	h->ask_ns = vt_boottime_in_ms(OFF_MS);
 	return !h->hopeless;

@@ -13,14 +13,11 @@ static bool ask_other(const struct job *job, const struct vt_unitconf *conf, con
 {
 	const struct pacemaker_node *node = job_node(job, host);
 	struct vt_fail ignored = {};
-	char *output = NULL;
-	bool reported =
-	    node && node->online &&
-	    errand_ask(ERRAND(host, "room", conf->name, .text = conf->store), &output, &ignored) ==
-		EX_DONE &&
-	    sscanf(output, "%" SCNu64 " %" SCNu64, &space->free_bytes, &space->spare_bytes) == 2;
-	free(output);
-	return reported;
+	g_autofree char *output = NULL;
+	return node && node->online &&
+	       errand_ask(ERRAND(host, "room", conf->name, .text = conf->store), &output,
+			  &ignored) == EX_DONE &&
+	       sscanf(output, "%" SCNu64 " %" SCNu64, &space->free_bytes, &space->spare_bytes) == 2;
 }
 
 static enum exit_code refuse(const struct job *job, const struct room_need *need, const char *host,

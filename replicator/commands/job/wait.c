@@ -38,9 +38,7 @@
 int job_survey(struct job *job, const char *unit, struct vt_fail *fail)
 {
 	if (!job->site)
-		job->site = calloc(1, sizeof *job->site);
-	if (!job->site)
-		return vt_fail(fail, -ENOMEM, "out of memory");
+		job->site = g_new0(struct status_sample, 1);
 	job->site->list.count = 0;
 	struct pacemaker_state *crm = pacemaker_ask(PACEMAKER_JOB_TIMEOUT_MS, fail);
 	if (!crm)

@@ -223,9 +223,8 @@ static enum exit_code define(struct birth *b)
 {
 	struct vt_fail doubt, fail = {.text = "it is not XML"};
 	const char *path = VT_WORD("%s/%s.xml", b->conf.directory, domain_of(b));
-	char *xml = vm_read_file(path, &doubt, &fail);
+	g_autofree char *xml = vm_read_file(path, &doubt, &fail);
 	DEF_AUTO struct def_vm def = def_read(xml);
-	free(xml);
 	if (!def.valid)
 		return job_fail(b->job, "cannot read %s: %s", path, fail.text);
 	return define_as(b, path, def.uuid);

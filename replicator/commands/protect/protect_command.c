@@ -30,13 +30,11 @@ struct naming {
 static bool peer_has(struct protect *p, const char *unit, struct vt_unitconf *conf)
 {
 	struct vt_fail ignored = {};
-	char *file = NULL;
+	g_autofree char *file = NULL;
 	const struct pacemaker_node *node = p->peer ? job_node(&p->job, p->peer) : NULL;
-	bool has = node && node->online &&
-		   errand_ask(ERRAND(p->peer, "file", unit), &file, &ignored) == EX_DONE &&
-		   vt_unitconf_parse(conf, unit, file, unit, &ignored) == 0;
-	free(file);
-	return has;
+	return node && node->online &&
+	       errand_ask(ERRAND(p->peer, "file", unit), &file, &ignored) == EX_DONE &&
+	       vt_unitconf_parse(conf, unit, file, unit, &ignored) == 0;
 }
 
 /* The name of another VM is reserved for that VM's unit, so that no name means two VMs. */
@@ -183,19 +181,14 @@ static enum exit_code protect_all(struct protect *p)
 	static struct candidate all[ALL_MAX + 1]; /* large */
 	if (job_read(&p->job, JOB_CALL_MS, VIRSH("list", "--all", "--persistent", "--name")) != 0)
 		return job_fail(&p->job, "%s", vt_conf_trim(p->job.output));
-	char *list = strdup(p->job.output), *rest = NULL;
-	if (!list)
-		return EX_FAILED;
+	g_autofree char *list = g_strdup(p->job.output);
+	char *rest = NULL;
 	for (int i = 0; i <= ALL_MAX; i++)
 		all[i].vm = strtok_r(i == 0 ? list : NULL, "\n", &rest);
-	enum exit_code code;
 	if (!all[0].vm || all[ALL_MAX].vm)
-		code = job_fail(&p->job, "libvirt has %s on this host",
+		return job_fail(&p->job, "libvirt has %s on this host",
 				all[0].vm ? "too many VMs" : "no VM");
-	else
-		code = protect_each(p, all);
-	free(list);
-	return code;
+	return protect_each(p, all);
 }
 
 enum exit_code protect_command(const struct vt_call *call)

@@ -113,13 +113,12 @@ static enum exit_code define(struct vm_at_hand *v, const struct copy_disk *c)
 	const struct def_disk *disk = def_disk(&def, c->target);
 	if (disk)
 		vm_disks_set_image(disk->image.node, c->to, c->format);
-	char *xml = NULL;
+	g_autofree char *xml = NULL;
 	if (def.valid)
 		xml = vm_disks_format_xml(def.doc);
 	virDomainPtr dom = NULL;
 	if (xml)
 		dom = virDomainDefineXML(v->vm.conn, xml);
-	free(xml);
 	v->job->changed = true;
 	if (!dom)
 		return job_fail(v->job,

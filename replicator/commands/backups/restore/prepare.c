@@ -4,6 +4,7 @@
 #include <endian.h>
 #include <errno.h>
 #include <fcntl.h>
+#include <glib.h>
 #include <inttypes.h>
 #include <stdlib.h>
 #include <sys/stat.h>
@@ -61,22 +62,22 @@ static int failed(const struct preparing *p, int rc, const char *path)
 static char *read_xml(const struct preparing *p, const char *name, struct vm_saved *saved)
 {
 	struct vt_fail doubt = {}, why = {};
-	char *text = vm_read_file(VT_WORD("%s/%s", p->files->at, name), &doubt, &why);
+	g_autofree char *text = vm_read_file(VT_WORD("%s/%s", p->files->at, name), &doubt, &why);
 	if (!text) {
 		vt_fail(p->fail, why.code, "cannot read %s of the backup: %s", name, why.text);
-	} else if (doubt.code != 0) {
+		return NULL;
+	}
+	if (doubt.code != 0) {
 		vt_fail(p->fail, -EPERM,
 			"users other than root could change %s of the backup, or its directory. "
 			"Check a copy of the files, give both to root alone, and restore that copy "
 			"with --from",
 			name);
-		free(text);
 		return NULL;
-	} else {
-		vm_saved_parse(text, saved);
-		text[saved->xml_len] = '\0';
 	}
-	return text;
+	vm_saved_parse(text, saved);
+	text[saved->xml_len] = '\0';
+	return g_steal_pointer(&text);
 }
 
 static int take_xml(struct preparing *p, char *xml)
@@ -290,15 +291,14 @@ static int sanitize_other(const struct preparing *p, const FTSENT *e, const char
 static int rewrite_history(struct preparing *p, const FTSENT *e, const char *name)
 {
 	struct vm_saved saved = {.intact = false};
-	char directory[DIR_PATH_MAX], *old = read_xml(p, name, &saved);
+	char directory[DIR_PATH_MAX];
+	g_autofree char *old = read_xml(p, name, &saved);
 	if (!old)
 		return p->fail->code;
-	char *xml = restore_rewrite(&p->change, old);
+	g_autofree char *xml = restore_rewrite(&p->change, old);
 	dir_parent(directory, e->fts_path);
 	int rc = vt_put_file(directory, e->fts_name, xml ? xml : old, 0600);
 	vm_saved_free(&saved);
-	free(xml);
-	free(old);
 	return failed(p, rc, e->fts_path);
 }
 

@@ -2,6 +2,7 @@
 /* vmtwin adopt: makes a unit of a VM that libvirt knows. */
 #include <errno.h>
 #include <fcntl.h>
+#include <glib.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -27,13 +28,12 @@
 /* Takes the hosts from the options, or else from the cluster if it has exactly two nodes. */
 static int find_hosts(struct adopt_options *a, struct vt_fail *fail)
 {
-	struct pacemaker_state *crm = NULL;
+	g_autofree struct pacemaker_state *crm = NULL;
 	if (!a->hosts[0])
 		crm = pacemaker_ask(PACEMAKER_JOB_TIMEOUT_MS, NULL);
 	if (crm && crm->nodes == 2)
 		snprintf(a->hosts, sizeof a->hosts, "%.255s %.255s", crm->node[0].name,
 			 crm->node[1].name);
-	free(crm);
 	for (char *at = a->hosts; (at = strchr(at, ',')) != NULL;)
 		*at = ' ';
 	if (!a->hosts[0])
@@ -280,9 +280,7 @@ static int adopt(struct adopt *a, struct adopt_options *options, struct vt_fail 
 
 int adopt_vm(struct adopt_options *options, struct vt_fail *fail)
 {
-	struct adopt *a = calloc(1, sizeof *a);
-	if (!a)
-		return vt_fail(fail, -ENOMEM, "out of memory");
+	g_autofree struct adopt *a = g_new0(struct adopt, 1);
 	a->job = (struct create_job){.unit_dir = options->unit_dir, .good = true, .adopting = true};
 	a->vm.only_planned = options->plan_into || options->ahead;
 	a->copy_bases = options->copy_bases;
@@ -290,7 +288,6 @@ int adopt_vm(struct adopt_options *options, struct vt_fail *fail)
 	umask(0022);
 	int rc = adopt(a, options, fail);
 	adopt_plan_free(a);
-	free(a);
 	return rc;
 }
 

@@ -55,7 +55,7 @@ struct adopt_files {
 };
 
 /*
- * Appends an entry for the file `from`, which gets the path `to` in the unit. Returns 0, -ENOMEM,
+ * Appends an entry for the file `from`, which gets the path `to` in the unit. Returns 0,
  * -ENAMETOOLONG, or -E2BIG if there are ADOPT_FILES_MAX entries already.
  */
 int adopt_files_add(struct adopt_files *all, const char *from, const char *to);

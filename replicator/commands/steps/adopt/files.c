@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* The set of files that come into a unit. */
 #include <errno.h>
+#include <glib.h>
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include "commands/steps/adopt/adopt.h"
@@ -15,12 +15,8 @@ int adopt_files_add(struct adopt_files *all, const char *from, const char *to)
 	if (strlen(from) >= VT_PATH_MAX || strlen(to) >= VT_PATH_MAX)
 		return -ENAMETOOLONG;
 	if (all->count == all->cap) {
-		unsigned cap = all->cap ? all->cap * 2 : 16;
-		struct adopt_file *more = realloc(all->file, cap * sizeof *more);
-		if (!more)
-			return -ENOMEM;
-		all->file = more;
-		all->cap = cap;
+		all->cap = MAX(2 * all->cap, 16);
+		all->file = g_renew(struct adopt_file, all->file, all->cap);
 	}
 	struct adopt_file *f = &all->file[all->count++];
 	*f = (struct adopt_file){.copy = false};

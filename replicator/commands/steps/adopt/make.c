@@ -2,6 +2,7 @@
 /* Does and undoes the steps of `vmtwin adopt`. adopt.h explains their order. */
 #include <errno.h>
 #include <fcntl.h>
+#include <glib.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -105,29 +106,20 @@ static const char *kind_of(const struct adopt_file *f)
 
 static int write_list(const struct adopt *a, struct vt_fail *fail)
 {
-	char *text = NULL;
-	size_t len = 0;
-	FILE *out = open_memstream(&text, &len);
-	if (!out)
-		return vt_fail(fail, -ENOMEM, "out of memory");
-	fprintf(out, "autostart\t%d\n", a->vm.autostart);
+	g_autoptr(GString) text = g_string_new("");
+	g_string_append_printf(text, "autostart\t%d\n", a->vm.autostart);
 	for (unsigned i = 0; i < a->files.count; i++) {
 		const struct adopt_file *f = &a->files.file[i];
-		fprintf(out, "%s\t%s\t%s\n", kind_of(f), f->device ? f->called : f->from, f->to);
+		g_string_append_printf(text, "%s\t%s\t%s\n", kind_of(f),
+				       f->device ? f->called : f->from, f->to);
 	}
 	for (unsigned i = 0; i < a->files.count; i++) {
 		const struct adopt_file *f = &a->files.file[i];
 		if (f->below)
-			fprintf(out, "base\t%u\t%u\t%s\n", i, f->below - 1,
-				a->files.file[f->below - 1].format);
+			g_string_append_printf(text, "base\t%u\t%u\t%s\n", i, f->below - 1,
+					       a->files.file[f->below - 1].format);
 	}
-	int rc;
-	if (fclose(out) == 0)
-		rc = write_file(a->list, text, fail);
-	else
-		rc = vt_fail(fail, -ENOMEM, "out of memory");
-	free(text);
-	return rc;
+	return write_file(a->list, text->str, fail);
 }
 
 /* Parses a "base" line, which names an image and its base by their indexes in the list. */
@@ -172,7 +164,7 @@ static int take_line(struct adopt *a, char *line)
 
 static int read_list(struct adopt *a, struct vt_fail *fail)
 {
-	char *line = NULL;
+	g_autofree char *line = NULL;
 	size_t cap = 0;
 	ssize_t n;
 	int rc = 0;
@@ -184,7 +176,6 @@ static int read_list(struct adopt *a, struct vt_fail *fail)
 		line[n - 1] = '\0';
 		rc = take_line(a, line);
 	}
-	free(line);
 	fclose(in);
 	if (rc < 0)
 		return vt_fail(fail, rc, "%s is damaged: %s", a->list, strerror(-rc));
@@ -444,13 +435,10 @@ int adopt_recover(struct adopt *a, struct vt_fail *fail)
 	if (rc == 0)
 		rc = adopt_check_copies(a, fail);
 	snprintf(xml_path, sizeof xml_path, "%s/%s.xml", a->job.data, a->job.conf.domain);
-	char *xml = NULL;
+	g_autofree char *xml = NULL;
 	if (rc == 0) {
-		xml = malloc(VM_FILE_MAX);
-		if (xml)
-			rc = vt_read_file(xml_path, xml, VM_FILE_MAX, fail);
-		else
-			rc = vt_fail(fail, -ENOMEM, "out of memory");
+		xml = g_malloc(VM_FILE_MAX);
+		rc = vt_read_file(xml_path, xml, VM_FILE_MAX, fail);
 	}
 	if (rc == 0)
 		vm_saved_parse(xml, &saved);
@@ -458,7 +446,6 @@ int adopt_recover(struct adopt *a, struct vt_fail *fail)
 	if (rc == 0 && !saved.intact)
 		rc = adopt_vm_define(&a->vm, xml, fail);
 	vm_saved_free(&saved);
-	free(xml);
 	if (rc == 0)
 		rc = finish(a, fail);
 	return rc < 0 ? rc : 1;

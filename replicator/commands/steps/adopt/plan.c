@@ -2,6 +2,7 @@
 #include "commands/steps/adopt/plan.h"
 
 #include <errno.h>
+#include <glib.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -24,9 +25,7 @@ static int find_parent(const struct adopt *a, char parent[DIR_PATH_MAX], struct 
 {
 	char image[VT_PATH_MAX];
 	struct stat st;
-	struct adopt_sources *all = malloc(sizeof *all);
-	if (!all)
-		return vt_fail(fail, -ENOMEM, "out of memory");
+	g_autofree struct adopt_sources *all = g_new(struct adopt_sources, 1);
 	int rc = adopt_xml_sources(a->vm.conn, a->vm.xml, virDomainGetName(a->vm.dom), all, fail);
 	vm_real_path(IMAGES_DIR, parent);
 	for (const struct adopt_source *s = all->source; rc == 0 && s < all->source + all->count;
@@ -42,7 +41,6 @@ static int find_parent(const struct adopt *a, char parent[DIR_PATH_MAX], struct 
 			break;
 		}
 	}
-	free(all);
 	return rc;
 }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* vmtwin release: turns a unit back into an ordinary libvirt VM on this host. */
 #include <errno.h>
+#include <glib.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -55,7 +56,7 @@ static int check_cluster(const struct destroy_job *j, struct vt_fail *fail)
 	const char *unit = j->conf.name;
 	char mirror[VT_UNIT_NAME_MAX + 16];
 	struct vt_fail why = {};
-	struct pacemaker_state *crm = pacemaker_ask(PACEMAKER_JOB_TIMEOUT_MS, &why);
+	g_autofree struct pacemaker_state *crm = pacemaker_ask(PACEMAKER_JOB_TIMEOUT_MS, &why);
 	if (why.code == PACEMAKER_LATE && !j->force)
 		return vt_fail(fail, why.code, "%s; run this command again; nothing was changed",
 			       why.text);
@@ -70,7 +71,6 @@ static int check_cluster(const struct destroy_job *j, struct vt_fail *fail)
 				     "%s; nothing was changed",
 				     id, unit);
 	}
-	free(crm);
 	return rc;
 }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Reads libvirt's snapshots of a VM that is adopted, and redefines them with the new paths. */
 #include <errno.h>
+#include <glib.h>
 #include <libvirt/virterror.h>
 #include <stdlib.h>
 
@@ -14,22 +15,21 @@ typedef int (*snapshot_step)(virDomainSnapshotPtr snapshot, const char *xml, con
 static int for_each(const struct adopted_vm *vm, snapshot_step step, const void *ctx,
 		    struct vt_fail *fail)
 {
-	virDomainSnapshotPtr *all = NULL;
+	g_autofree virDomainSnapshotPtr *all = NULL;
 	int count = virDomainListAllSnapshots(vm->dom, &all, 0), rc = 0;
 	if (count < 0)
 		return vt_fail(fail, -EIO, "libvirt does not list the VM's snapshots: %s",
 			       virGetLastErrorMessage());
 	for (int i = 0; i < count; i++) {
-		char *xml = virDomainSnapshotGetXMLDesc(all[i], VIR_DOMAIN_SNAPSHOT_XML_SECURE);
+		g_autofree char *xml =
+		    virDomainSnapshotGetXMLDesc(all[i], VIR_DOMAIN_SNAPSHOT_XML_SECURE);
 		if (rc == 0 && xml)
 			rc = step(all[i], xml, ctx, fail);
 		else if (rc == 0)
 			rc = vt_fail(fail, -EIO, "libvirt does not return the snapshot %s: %s",
 				     virDomainSnapshotGetName(all[i]), virGetLastErrorMessage());
-		free(xml);
 		virDomainSnapshotFree(all[i]);
 	}
-	free(all);
 	return rc;
 }
 
@@ -59,11 +59,10 @@ static int rewrite(virDomainSnapshotPtr snapshot, const char *xml, const void *c
 	unsigned flags = VIR_DOMAIN_SNAPSHOT_CREATE_REDEFINE;
 	if (virDomainSnapshotIsCurrent(snapshot, 0) == 1)
 		flags |= VIR_DOMAIN_SNAPSHOT_CREATE_CURRENT;
-	char *fresh = adopt_xml_rewrite(xml, ctx);
+	g_autofree char *fresh = adopt_xml_rewrite(xml, ctx);
 	if (!fresh)
 		return vt_fail(fail, -ENOMEM, "out of memory");
 	virDomainSnapshotPtr made = virDomainSnapshotCreateXML(dom, fresh, flags);
-	free(fresh);
 	if (!made)
 		return vt_fail(fail, -EIO,
 			       "libvirt does not accept the new paths in the snapshot %s: %s; to "
