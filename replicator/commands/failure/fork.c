@@ -266,7 +266,7 @@ static enum exit_code discard(const struct vt_call *call, struct fork_job *j, bo
 	struct job job;
 	enum exit_code code = gate_open(&job, call, VT_JOB_DISCARD_FORK);
 	if (code == EX_DONE)
-		code = job_begin_without_cluster(&job);
+		job_begin_without_cluster(&job);
 	if (code == EX_DONE && !yes)
 		code = ask(j);
 	if (code == EX_DONE && !job_detach(&job, &code) && gate_pass(&job, &code))

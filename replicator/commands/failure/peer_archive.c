@@ -39,14 +39,10 @@ static enum exit_code fetch(struct job *job)
 enum exit_code peer_archive_command(const struct vt_call *call)
 {
 	struct job job = {.cmd = call->cmd, .subject = call->unit};
-	enum exit_code code = job_begin_without_cluster(&job);
-	if (code != EX_DONE)
-		return job_end(&job, code);
+	job_begin_without_cluster(&job);
 	if (job_is_relayed())
-		code = print_archive(&job);
-	else
-		code = fetch(&job);
-	return job_end(&job, code);
+		return job_end(&job, print_archive(&job));
+	return job_end(&job, fetch(&job));
 }
 
 const char peer_archive_help[] =

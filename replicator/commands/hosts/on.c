@@ -46,10 +46,8 @@ enum exit_code on_command(const struct vt_call *call)
 	if (vt_given(call, "verbose") && strcmp(command, "explain") != 0)
 		return vt_error(EX_BAD_USAGE, "only explain has --verbose");
 	struct job job = {.cmd = call->cmd, .subject = call->unit};
-	enum exit_code code = job_begin_without_cluster(&job);
-	if (code == EX_DONE)
-		code = run_there(&job, host, command, yes);
-	return job_end(&job, code);
+	job_begin_without_cluster(&job);
+	return job_end(&job, run_there(&job, host, command, yes));
 }
 
 const char on_help[] =

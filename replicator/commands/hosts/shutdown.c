@@ -489,12 +489,10 @@ enum exit_code shutdown_command(const struct vt_call *call)
 	if (gate_open(&s.job, call, VT_JOB_SHUTDOWN) != EX_DONE)
 		return EX_BAD_USAGE;
 	s.job.subject = "this host";
-	enum exit_code code = job_begin_without_cluster(&s.job);
+	job_begin_without_cluster(&s.job);
 	if (s.job.self[0])
 		s.job.subject = s.job.self;
-	if (code == EX_DONE)
-		code = shut_down(&s, dry_run);
-	return gate_close(&s.job, code);
+	return gate_close(&s.job, shut_down(&s, dry_run));
 }
 
 const char shutdown_help[] =

@@ -6,9 +6,7 @@ enum exit_code follow_command(const struct vt_call *call)
 {
 	const char *unit = call->unit ? call->unit : "";
 	struct job job = {.cmd = call->cmd, .subject = unit[0] ? unit : "this site", .unit = unit};
-	enum exit_code code = job_begin_without_cluster(&job);
-	if (code != EX_DONE)
-		return job_end(&job, code);
+	job_begin_without_cluster(&job);
 	job_refresh(&job);
 	return job_end(&job, job_follow(&job, unit));
 }

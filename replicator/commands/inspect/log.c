@@ -60,8 +60,8 @@ static int read_here(struct log *l)
 static bool find_hosts_without_unit(struct log *l)
 {
 	struct job job = {.subject = l->unit};
-	bool known = job_begin_without_cluster(&job) == EX_DONE && job.self[0] &&
-		     job_refresh(&job) && job_other_node(&job);
+	job_begin_without_cluster(&job);
+	bool known = job.self[0] && job_refresh(&job) && job_other_node(&job);
 	if (known)
 		g_strlcpy(l->here.host, job.self, sizeof l->here.host);
 	if (known && !l->local)

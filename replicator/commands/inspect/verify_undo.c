@@ -199,10 +199,10 @@ enum exit_code verification_undo(const struct vt_call *call, const struct verifi
 		return EX_BAD_USAGE;
 	u.kept = open(path, O_PATH | O_CLOEXEC);
 	int count = scandir(path, &records, is_record, versionsort);
-	code = job_begin_without_cluster(&u.job);
-	if (code == EX_DONE && count > 0)
+	job_begin_without_cluster(&u.job);
+	if (count > 0)
 		code = undo_all(&u, records, count, yes);
-	else if (code == EX_DONE)
+	else
 		code = job_fail(&u.job,
 				"%s has only whole files, or ranges that an older "
 				"release has kept; copy what you need by hand",

@@ -14,8 +14,7 @@ bool elsewhere_is_primary(const struct vt_call *call)
 enum exit_code elsewhere_run(const struct vt_call *call, const char *const words[])
 {
 	struct job job = {.cmd = call->cmd, .subject = call->unit, .unit = call->unit};
-	if (job_begin_without_cluster(&job) != EX_DONE)
-		return job_end(&job, EX_FAILED);
+	job_begin_without_cluster(&job);
 	job_find_primary(&job);
 	if (!job.primary[0])
 		return job_end(&job, job_fail(&job, "the unit has moved meanwhile; try again"));

@@ -146,12 +146,11 @@ static void prepare(struct job *job)
 	job->output = g_malloc0(JOB_OUTPUT_MAX);
 }
 
-enum exit_code job_begin_without_cluster(struct job *job)
+void job_begin_without_cluster(struct job *job)
 {
 	struct vt_fail ignored = {};
 	prepare(job);
 	find_self(job, &ignored);
-	return EX_DONE;
 }
 
 enum exit_code job_begin(struct job *job)

@@ -82,9 +82,9 @@ enum exit_code job_begin(struct job *job);
 enum exit_code job_end(struct job *job, enum exit_code code);
 /*
  * Starts a job whatever state the cluster is in. job->self may be "" afterwards, and Pacemaker is
- * not queried. Returns an exit code. Call job_end() afterwards, also after a failure.
+ * not queried. Call job_end() afterwards.
  */
-enum exit_code job_begin_without_cluster(struct job *job);
+void job_begin_without_cluster(struct job *job);
 /*
  * Takes this host's lock for changing `unit`, or with NULL the lock for changing any unit's
  * settings. It waits up to JOB_GUEST_MS for another job that holds it. Programs started by

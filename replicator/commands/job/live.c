@@ -223,10 +223,8 @@ enum exit_code live_command(const struct vt_call *call)
 	const struct vt_command typed = {.name =
 					     strcmp(words[2], "standby") == 0 ? "standby" : "move"};
 	struct job job = {.cmd = &typed, .subject = call->unit};
-	enum exit_code code = job_begin_without_cluster(&job);
-	if (code == EX_DONE)
-		code = do_here(&job, words[0], words[3]);
-	return job_end(&job, code);
+	job_begin_without_cluster(&job);
+	return job_end(&job, do_here(&job, words[0], words[3]));
 }
 
 const char live_help[] =

@@ -119,14 +119,12 @@ static enum exit_code ask_and_delete(struct job *job, const char *name, bool yes
 }
 
 /* Space may be needed just when the cluster does not run. */
-static enum exit_code begin(struct job *job)
+static void begin(struct job *job)
 {
-	if (job_begin_without_cluster(job) != EX_DONE)
-		return EX_FAILED;
+	job_begin_without_cluster(job);
 	job_refresh(job);
 	if (!job->self[0])
 		g_strlcpy(job->self, g_get_host_name(), sizeof job->self);
-	return EX_DONE;
 }
 
 enum exit_code leftovers_command(const struct vt_call *call)
@@ -136,12 +134,10 @@ enum exit_code leftovers_command(const struct vt_call *call)
 	if ((name && call->unit) || (!name && vt_given(call, "yes")))
 		return vt_error(EX_BAD_USAGE, "these arguments do not go together; see `vmtwin "
 					      "leftovers --help`");
-	enum exit_code code = begin(&job);
-	if (code == EX_DONE && name)
-		code = ask_and_delete(&job, name, vt_given(call, "yes"));
-	else if (code == EX_DONE)
-		code = list(&job, call->unit);
-	return job_end(&job, code);
+	begin(&job);
+	if (name)
+		return job_end(&job, ask_and_delete(&job, name, vt_given(call, "yes")));
+	return job_end(&job, list(&job, call->unit));
 }
 
 enum exit_code leftovers_here_command(const struct vt_call *call)
@@ -150,10 +146,11 @@ enum exit_code leftovers_here_command(const struct vt_call *call)
 	const char *step = call->argument[0], *name = call->argument[1];
 	if (!job_is_relayed())
 		return vt_error(EX_BAD_USAGE, "this is a part of `vmtwin leftovers`");
-	enum exit_code code = begin(&job);
-	if (code == EX_DONE && strcmp(step, "list") == 0)
+	begin(&job);
+	enum exit_code code = EX_DONE;
+	if (strcmp(step, "list") == 0)
 		code = list_here(&job, name);
-	else if (code == EX_DONE && name)
+	else if (name)
 		code = act_here(&job, name, strcmp(step, "delete") == 0);
 	return job_end(&job, code);
 }

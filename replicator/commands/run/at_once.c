@@ -71,8 +71,9 @@ bool at_once_end_wait(const struct vt_call *call, enum exit_code *code)
 	struct job job = {.cmd = call->cmd, .subject = call->unit, .unit = call->unit};
 	struct vt_fail ignored = {};
 	const struct status_unit *unit = NULL;
-	*code = job_begin_without_cluster(&job);
-	if (*code == EX_DONE && job_survey(&job, job.unit, &ignored) == 0)
+	*code = EX_DONE;
+	job_begin_without_cluster(&job);
+	if (job_survey(&job, job.unit, &ignored) == 0)
 		unit = status_find(&job.site->list, job.unit);
 	bool waits = unit && unit->vm.stop_s > 0 && unit->vm.host[0] && may_run_again(&job, unit);
 	if (waits)

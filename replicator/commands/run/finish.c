@@ -7,10 +7,10 @@
 static enum exit_code compare_with_other_host(const struct vt_call *call)
 {
 	struct job job = {.cmd = call->cmd, .subject = call->unit, .unit = call->unit};
-	enum exit_code code = job_begin_without_cluster(&job);
-	if (code == EX_DONE && job_refresh(&job))
+	job_begin_without_cluster(&job);
+	if (job_refresh(&job))
 		job_read_earlier(&job);
-	return job_end(&job, code);
+	return job_end(&job, EX_DONE);
 }
 
 enum exit_code finish_command(const struct vt_call *call)

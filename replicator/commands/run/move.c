@@ -95,11 +95,10 @@ enum exit_code move_command(const struct vt_call *call)
 		return vt_error(EX_BAD_USAGE, "give only one of --live, --restart and --cancel");
 	enum exit_code code =
 	    gate_open(&job, call, m.restart ? VT_JOB_MOVE_BY_RESTART : VT_JOB_MOVE);
-	if (code == EX_DONE)
-		code = job_begin_without_cluster(&job);
-	if (code == EX_DONE)
-		code = run(&m, call->argument[1], cancel);
-	return gate_close(&job, code);
+	if (code != EX_DONE)
+		return gate_close(&job, code);
+	job_begin_without_cluster(&job);
+	return gate_close(&job, run(&m, call->argument[1], cancel));
 }
 
 const char move_help[] =

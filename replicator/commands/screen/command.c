@@ -254,10 +254,8 @@ enum exit_code screen_command(const struct vt_call *call)
 {
 	struct screen s = {.job = {.cmd = call->cmd, .subject = call->unit, .unit = call->unit},
 			   .kind = vt_given(call, "serial") ? SCREEN_SERIAL : SCREEN_GRAPHICS};
-	enum exit_code code = job_begin_without_cluster(&s.job);
-	if (code == EX_DONE)
-		code = run(&s);
-	return job_end(&s.job, code);
+	job_begin_without_cluster(&s.job);
+	return job_end(&s.job, run(&s));
 }
 
 const char screen_help[] =

@@ -170,12 +170,10 @@ enum exit_code settings_command(const struct vt_call *call)
 {
 	struct job job = {.cmd = call->cmd, .subject = "the site"};
 	const char *host = vt_value(call, "keep", NULL);
-	enum exit_code code = job_begin_without_cluster(&job);
-	if (code == EX_DONE && host)
-		code = keep(&job, host);
-	else if (code == EX_DONE)
-		code = list(&job);
-	return job_end(&job, code);
+	job_begin_without_cluster(&job);
+	if (host)
+		return job_end(&job, keep(&job, host));
+	return job_end(&job, list(&job));
 }
 
 static enum exit_code take_step(struct job *job, const char *step)
@@ -208,10 +206,8 @@ static enum exit_code take_step(struct job *job, const char *step)
 enum exit_code share_command(const struct vt_call *call)
 {
 	struct job job = {.cmd = call->cmd, .subject = "the site"};
-	enum exit_code code = job_begin_without_cluster(&job);
-	if (code == EX_DONE)
-		code = take_step(&job, call->argument[0]);
-	return job_end(&job, code);
+	job_begin_without_cluster(&job);
+	return job_end(&job, take_step(&job, call->argument[0]));
 }
 
 const char settings_help[] =

@@ -161,8 +161,6 @@ enum exit_code backup_set_up(struct backup *b, const struct vt_call *call)
 	if ((wish.engine && !wish.address[0]) || (wish.password && !wish.password[0]))
 		return vt_error(EX_FAILED, "the address or the password is empty or too long; "
 					   "nothing was changed");
-	enum exit_code code = job_begin_without_cluster(&b->job);
-	if (code == EX_DONE)
-		code = set_up(b, &wish);
-	return job_end(&b->job, code);
+	job_begin_without_cluster(&b->job);
+	return job_end(&b->job, set_up(b, &wish));
 }

@@ -222,9 +222,7 @@ enum exit_code drill_command(const struct vt_call *call)
 		return code;
 	if (job_is_relayed() && (!call->unit || options.from))
 		return vt_error(EX_BAD_USAGE, "the other host may not ask for that");
-	code = job_begin_without_cluster(&job);
-	if (code != EX_DONE)
-		return job_end(&job, code);
+	job_begin_without_cluster(&job);
 	if (vt_given(call, "end"))
 		code = end_drill(&job, call);
 	else if (call->unit)

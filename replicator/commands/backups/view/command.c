@@ -153,11 +153,11 @@ enum exit_code view_command(const struct vt_call *call)
 	if (!vt_size_parse(rate, 1, &mib) || mib > UINT32_MAX)
 		return vt_error(EX_BAD_USAGE, "--rate is '%s', and must be a size such as 50M",
 				rate);
-	enum exit_code code;
+	enum exit_code code = EX_DONE;
 	if (vt_given(call, "freeze"))
 		code = job_begin(&job);
 	else
-		code = job_begin_without_cluster(&job);
+		job_begin_without_cluster(&job);
 	job_set_interrupt_message("no view was made, and a frozen guest is thawed");
 	if (code == EX_DONE)
 		code = show(&job, call, mib << 20);

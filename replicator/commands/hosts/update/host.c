@@ -449,10 +449,8 @@ static enum exit_code act(struct part *p, const char *what)
 enum exit_code update_host_command(const struct vt_call *call)
 {
 	struct part p = {.job = {.cmd = call->cmd, .subject = p.job.self}};
-	enum exit_code code = job_begin_without_cluster(&p.job);
-	if (code == EX_DONE)
-		code = act(&p, call->argument[0]);
-	return job_end(&p.job, code);
+	job_begin_without_cluster(&p.job);
+	return job_end(&p.job, act(&p, call->argument[0]));
 }
 
 const char update_host_help[] =

@@ -96,8 +96,9 @@ static int check_newest(const struct destroy_job *j, struct vt_fail *fail)
 {
 	struct copies copies;
 	struct job job = {.subject = j->conf.name};
-	bool known = !j->force && job_begin_without_cluster(&job) == EX_DONE &&
-		     vt_unitconf_slot(&j->conf, job.self) >= 0 && job_refresh(&job) &&
+	if (!j->force)
+		job_begin_without_cluster(&job);
+	bool known = !j->force && vt_unitconf_slot(&j->conf, job.self) >= 0 && job_refresh(&job) &&
 		     job_is_online(&job, vt_unitconf_peer(&j->conf, job.self)) &&
 		     copies_try_read(&job, &j->conf, &copies);
 	job_end(&job, EX_DONE);
