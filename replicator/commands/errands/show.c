@@ -11,8 +11,8 @@
 #include "base/marks/outcome.h"
 #include "base/logs/unit_log_read.h"
 #include "base/marks/update.h"
-#include "base/text/base64.h"
 #include "commands/errands/internal.h"
+#include "commands/job/binary.h"
 
 #define LOG_LINES_MAX 10000
 #define LOG_BYTES_MAX (ERRAND_TEXT_MAX - 128)
@@ -72,13 +72,7 @@ enum exit_code errand_show_picture(struct errand_task *t)
 	off_t at = (off_t)(uint16_t)strtoul(t->request->text, NULL, 10) * VT_PICTURE_PIECE;
 	ssize_t n = pread(fd, piece, sizeof piece, at);
 	close(fd);
-	FILE *in = NULL;
-	if (n > 0)
-		in = fmemopen(piece, (size_t)n, "r");
-	bool printed = n == 0 || (in && vt_base64_encode(in, t->out));
-	if (in)
-		fclose(in);
-	if (!printed)
+	if (n < 0 || !binary_encode(t->out, piece, (size_t)n))
 		return errand_answer(t, EX_FAILED, "the picture cannot be read");
 	return EX_DONE;
 }

@@ -8,22 +8,24 @@
 #include <unistd.h>
 
 #include "base/process/spawn.h"
-#include "base/text/base64.h"
+#include "commands/job/binary.h"
 #include "commands/job/job.h"
 
 static enum exit_code print_archive(struct job *job)
 {
 	int fd = memfd_create("archive", MFD_CLOEXEC);
-	FILE *archive = NULL;
-	if (fd >= 0)
-		archive = fdopen(fd, "r");
+	if (fd < 0)
+		return EX_FAILED;
 	const char *const *collect =
 	    ARGV(VMTWIN, "support", job->subject, "--local", "--output", "-");
-	bool made = archive && vt_run_to(collect, JOB_CALL_MS, fd, VT_INHERIT) == 0 &&
-		    lseek(fd, 0, SEEK_SET) == 0 && vt_base64_encode(archive, stdout);
-	if (archive)
-		fclose(archive);
-	return made ? EX_DONE : EX_FAILED;
+	g_autoptr(GMappedFile) archive = NULL;
+	if (vt_run_to(collect, JOB_CALL_MS, fd, VT_INHERIT) == 0)
+		archive = g_mapped_file_new_from_fd(fd, false, NULL);
+	close(fd);
+	if (!archive || !binary_encode(stdout, g_mapped_file_get_contents(archive),
+				       g_mapped_file_get_length(archive)))
+		return EX_FAILED;
+	return EX_DONE;
 }
 
 static enum exit_code fetch(struct job *job)

@@ -6,6 +6,7 @@
 
 #include <errno.h>
 #include <fcntl.h>
+#include <glib.h>
 #include <signal.h>
 #include <stdint.h>
 #include <stdlib.h>
@@ -15,10 +16,10 @@
 #include <time.h>
 #include <unistd.h>
 
-#include "base/text/base64.h"
 #include "base/unit_paths.h"
 #include "base/process/spawn.h"
 #include "commands/job/ask.h"
+#include "commands/job/binary.h"
 
 #define ANSWER_MS 5000
 #define TAR_MS 120000
@@ -169,22 +170,21 @@ static int run_into_file(const char *const argv[], const char *path)
  */
 static bool fetch_by_cluster(const struct support_job *j, const char *archive)
 {
-	char text[DIR_PATH_MAX];
-	if (dir_join(text, j->work, "peer.base64") < 0)
+	char path[DIR_PATH_MAX];
+	g_autofree char *text = NULL;
+	gsize length = 0;
+	if (dir_join(path, j->work, "peer.base64") < 0)
 		return false;
-	bool fetched = run_into_file(ARGV(VMTWIN, "peer-archive", j->unit), text) == 0;
-	FILE *in = NULL, *out = NULL;
-	if (fetched)
-		in = fopen(text, "re");
-	if (in)
-		out = fopen(archive, "we");
-	fetched = out && vt_base64_decode(in, out);
-	if (out && fclose(out) != 0)
-		fetched = false;
-	if (in)
-		fclose(in);
-	unlink(text);
-	return fetched;
+	bool fetched = run_into_file(ARGV(VMTWIN, "peer-archive", j->unit), path) == 0 &&
+		       g_file_get_contents(path, &text, &length, NULL);
+	unlink(path);
+	if (!fetched)
+		return false;
+	FILE *out = fopen(archive, "we");
+	if (!out)
+		return false;
+	bool decoded = binary_decode(out, text, length);
+	return fclose(out) == 0 && decoded;
 }
 
 /* This needs a login for root without a prompt, but it works while the cluster does not. */

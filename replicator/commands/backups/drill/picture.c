@@ -5,7 +5,7 @@
 #include <unistd.h>
 
 #include "base/marks/outcome.h"
-#include "base/text/base64.h"
+#include "commands/job/binary.h"
 #include "commands/job/job.h"
 
 /*
@@ -20,11 +20,7 @@ static enum exit_code fetch(struct job *job, const char *host)
 			return EX_FAILED;
 		if (!job->output[0])
 			return EX_DONE;
-		FILE *in = fmemopen(job->output, strlen(job->output), "r");
-		bool written = in && vt_base64_decode(in, stdout);
-		if (in)
-			fclose(in);
-		if (!written)
+		if (!binary_decode(stdout, job->output, strlen(job->output)))
 			break;
 	}
 	return job_fail(job, "the picture cannot be written");
