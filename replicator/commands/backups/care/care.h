@@ -47,6 +47,8 @@ enum exit_code backup_end_care(struct backup *b, enum exit_code code);
  * the list is damaged, which is then recorded.
  */
 int backup_take_stock(struct backup *b, struct vt_fail *fail);
+/* Does all three, and runs `step` if the points are listed. Returns what backup_end_care() does. */
+enum exit_code backup_care(struct backup *b, enum exit_code (*step)(struct backup *b));
 /*
  * Lists the repository's points at the beginning of a turn. Once in a run it also reads back the
  * night's share of the data, if that is due. Returns 0, or a negative errno with `fail` set if the

@@ -196,6 +196,35 @@ int backup_list_and_check_if_due(struct backup *b, struct vt_fail *fail)
 	return 0;
 }
 
+enum exit_code backup_begin_care(struct backup *b)
+{
+	struct vt_fail fail = {};
+	if (backup_take_turn(b, b->unit_count > 0 ? b->units[0] : "", &fail) < 0)
+		return vt_error(EX_FAILED, "%s", fail.text);
+	load_reading(b);
+	return EX_DONE;
+}
+
+enum exit_code backup_end_care(struct backup *b, enum exit_code code)
+{
+	backup_exchange_rolls(b);
+	backup_end_turn(b);
+	return b->reading.damage <= VT_DAMAGE_HEALED && !b->misses_points ? code : EX_FAILED;
+}
+
+enum exit_code backup_care(struct backup *b, enum exit_code (*step)(struct backup *b))
+{
+	struct vt_fail fail = {};
+	enum exit_code code = backup_begin_care(b);
+	if (code != EX_DONE)
+		return code;
+	if (backup_take_stock(b, &fail) < 0)
+		code = vt_error(EX_FAILED, "%s", fail.text);
+	else
+		code = step(b);
+	return backup_end_care(b, code);
+}
+
 /* Returns false if the newest point of one of the VMs cannot be read, or is misnamed. */
 static bool compare_newest_with_names(struct backup *b)
 {
@@ -219,31 +248,14 @@ static bool compare_newest_with_names(struct backup *b)
 	return are_sound;
 }
 
-enum exit_code backup_begin_care(struct backup *b)
+static enum exit_code check_all(struct backup *b)
 {
-	struct vt_fail fail = {};
-	if (backup_take_turn(b, b->unit_count > 0 ? b->units[0] : "", &fail) < 0)
-		return vt_error(EX_FAILED, "%s", fail.text);
-	load_reading(b);
+	if (!backup_read_back_and_report(b, true) || !compare_newest_with_names(b))
+		return EX_FAILED;
 	return EX_DONE;
-}
-
-enum exit_code backup_end_care(struct backup *b, enum exit_code code)
-{
-	backup_exchange_rolls(b);
-	backup_end_turn(b);
-	return b->reading.damage <= VT_DAMAGE_HEALED && !b->misses_points ? code : EX_FAILED;
 }
 
 enum exit_code backup_check(struct backup *b)
 {
-	struct vt_fail fail = {};
-	enum exit_code code = backup_begin_care(b);
-	if (code != EX_DONE)
-		return code;
-	if (backup_take_stock(b, &fail) < 0)
-		code = vt_error(EX_FAILED, "%s", fail.text);
-	else if (!backup_read_back_and_report(b, true) || !compare_newest_with_names(b))
-		code = EX_FAILED;
-	return backup_end_care(b, code);
+	return backup_care(b, check_all);
 }

@@ -280,13 +280,5 @@ static enum exit_code delete_damaged(struct backup *b)
 
 enum exit_code backup_delete_damaged(struct backup *b)
 {
-	struct vt_fail fail = {};
-	enum exit_code code = backup_begin_care(b);
-	if (code != EX_DONE)
-		return code;
-	if (backup_take_stock(b, &fail) < 0)
-		code = vt_error(EX_FAILED, "%s", fail.text);
-	else
-		code = delete_damaged(b);
-	return backup_end_care(b, code);
+	return backup_care(b, delete_damaged);
 }
