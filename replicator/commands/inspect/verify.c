@@ -88,15 +88,15 @@ static enum exit_code report(const char *unit, const struct vt_kv *end, bool jso
 {
 	struct vt_fail fail = {};
 	struct verification_report out;
-	g_autofree struct vt_kv *page = g_new(struct vt_kv, 1);
+	struct vt_kv page;
 	long from = 0, listed = vt_kv_long(end, "listed", 0);
 	int rc = 0;
 	verification_begin(&out, unit, end, json, begun);
 	while (rc == 0 && from < listed) {
-		rc = daemon_ask("verify-look", unit, "from", from, ANSWER_MS, page, &fail);
-		long next = vt_kv_long(page, "next", 0);
+		rc = daemon_ask("verify-look", unit, "from", from, ANSWER_MS, &page, &fail);
+		long next = vt_kv_long(&page, "next", 0);
 		for (long i = from; rc == 0 && i < next; i++)
-			verification_difference(&out, page, i);
+			verification_difference(&out, &page, i);
 		if (rc == 0 && next <= from)
 			rc = -EBADMSG;
 		from = next;
