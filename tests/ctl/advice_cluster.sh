@@ -267,19 +267,19 @@ advice_of_drill() {
 	# shellcheck disable=SC2016 # expanded there
 	printf '#!/bin/sh\n[ "$1 $#" = "--attach 2" ]\n' | install /dev/stdin "$work/tools/virt-viewer"
 	says "$vmtwin" drill
-	advised commands/backups/drill.c 'vmtwin drill --help'
+	advised commands/backups/drill/command.c 'vmtwin drill --help'
 	says "$vmtwin" drill --all --keep
-	advised commands/backups/drill.c 'vmtwin drill --help'
+	advised commands/backups/drill/command.c 'vmtwin drill --help'
 	says "$vmtwin" view vm1
 	advised commands/table.h 'vmtwin view vm1 -- ls -l' 1
-	says_source commands/backups/drill.c 'pgrep -a vmtwin'
-	advised commands/backups/drill.c 'pgrep -a vmtwin' '[01]'
-	says_source commands/backups/drill.c 'vmtwin status %s'
-	advised commands/backups/drill.c 'vmtwin status %s' "$any_state"
+	says_source commands/backups/drill/command.c 'pgrep -a vmtwin'
+	advised commands/backups/drill/command.c 'pgrep -a vmtwin' '[01]'
+	says_source commands/backups/drill/command.c 'vmtwin status %s'
+	advised commands/backups/drill/command.c 'vmtwin status %s' "$any_state"
 	for form in 'vmtwin status' 'vmtwin explain %s' 'vmtwin discard-fork %s --list' 'virt-viewer --attach %s' 'vmtwin drill %s --end' 'vmtwin drill %s --end'; do
-		says_source commands/backups/drill_here.c "$form"
-		advised commands/backups/drill_here.c "$form" "$([ "$form" = 'vmtwin status' ] && echo "$any_state" || echo 0)"
+		says_source commands/backups/drill/here.c "$form"
+		advised commands/backups/drill/here.c "$form" "$([ "$form" = 'vmtwin status' ] && echo "$any_state" || echo 0)"
 	done
-	says_source commands/backups/drill_here.c 'virsh console %s'
-	advised commands/backups/drill_here.c 'virsh console %s' 1 # the test driver has no such domain
+	says_source commands/backups/drill/here.c 'virsh console %s'
+	advised commands/backups/drill/here.c 'virsh console %s' 1 # the test driver has no such domain
 }

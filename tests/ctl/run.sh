@@ -28,7 +28,7 @@ if [ "${1:-}" != --inside ]; then
 		side_by_side "${VT_JOBS:-4}" inside "${tests[@]}"
 		# The other commands need a cluster: the lab follows their advice.
 		advisers=(replicator/{commands{,/inspect,/failure,/steps},monitoring/status,vm/unit,cluster/pacemaker}/*.[ch]
-			replicator/commands/{run/move,backups/{drill,drill_here,restore/command},job/ask}.c
+			replicator/commands/{run/move,backups/{drill/command,drill/here,restore/command},job/ask}.c
 			replicator/protocol/{ipc/ask_daemon.[ch],core/{advice,reason}.h})
 		recommended=$(tests/ctl/recommended "${advisers[@]}") || fail "the recommended commands cannot be listed"
 		check "recommended commands were found" test -n "$recommended"
