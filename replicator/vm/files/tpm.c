@@ -127,14 +127,7 @@ int vt_tpm_make_directory(const char *path, mode_t mode)
 	if (made && chmod(path, mode) < 0) /* whatever the umask is */
 		return -errno;
 	snprintf(parent, sizeof parent, "%s/..", path);
-	int fd = open(parent, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-	if (fd < 0)
-		return -errno;
-	int rc = 0;
-	if (fsync(fd) < 0)
-		rc = -errno;
-	close(fd);
-	return rc;
+	return dir_flush(parent);
 }
 
 /* `to` and the version's directory in it are made for the first file. */
