@@ -4,6 +4,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "vm/files/auto.h"
+
 const char *def_cpu_mode(const xmlNode *cpu)
 {
 	return vt_xml_attr(cpu, "mode");
@@ -41,22 +43,22 @@ bool def_cpu_shares_sockets(const xmlNode *cpu)
 
 char *def_cpu_features(const char *cpu_xml)
 {
-	xmlDoc *doc = vt_xml_read(cpu_xml);
+	g_autoptr(xmlDoc) doc = vt_xml_read(cpu_xml);
 	if (!doc)
 		return NULL;
-	char *list = calloc(1, strlen(cpu_xml)), *end = list;
-	for (const xmlNode *n = list ? xmlDocGetRootElement(doc)->children : NULL; n; n = n->next)
+	GString *list = g_string_new("");
+	for (const xmlNode *n = xmlDocGetRootElement(doc)->children; n; n = n->next)
 		if (vt_xml_is(n, "feature") && !is_off(n))
-			end = stpcpy(stpcpy(end, end > list ? " " : ""), vt_xml_attr(n, "name"));
-	xmlFreeDoc(doc);
-	return list;
+			g_string_append_printf(list, "%s%s", list->len ? " " : "",
+					       vt_xml_attr(n, "name"));
+	return g_string_free(list, false);
 }
 
 char *def_cpu_model(const xmlNode *cpu)
 {
 	if (!vt_xml_child(cpu, "model"))
 		return NULL;
-	xmlBuffer *xml = xmlBufferCreate();
+	g_autoptr(xmlBuffer) xml = xmlBufferCreate();
 	if (!xml)
 		return NULL;
 	xmlBufferCCat(xml, "<cpu>");
@@ -64,7 +66,5 @@ char *def_cpu_model(const xmlNode *cpu)
 		if (vt_xml_is(n, "model") || vt_xml_is(n, "feature"))
 			xmlNodeDump(xml, n->doc, n, 0, 0);
 	xmlBufferCCat(xml, "</cpu>");
-	char *text = strdup((const char *)xmlBufferContent(xml));
-	xmlBufferFree(xml);
-	return text;
+	return g_strdup((const char *)xmlBufferContent(xml));
 }

@@ -15,7 +15,7 @@ bool def_cpu_requires(const xmlNode *cpu, const char *name);
 bool def_cpu_shares_sockets(const xmlNode *cpu);
 /*
  * Returns the features that the XML of a <cpu> lists as on, separated by blanks. The caller frees
- * the text. Returns NULL if cpu_xml is not XML, or if out of memory.
+ * the text. Returns NULL if cpu_xml is not XML.
  */
 char *def_cpu_features(const char *cpu_xml);
 /*

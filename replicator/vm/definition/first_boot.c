@@ -3,6 +3,7 @@
 
 #include "base/text/xml.h"
 #include "vm/definition/definition.h"
+#include "vm/files/auto.h"
 #include "vm/files/file.h"
 #include "vm/files/image.h"
 
@@ -72,13 +73,11 @@ struct finding {
 
 static char *children_as_text(xmlNode *parent, const char *name)
 {
-	xmlBuffer *buffer = xmlBufferCreate();
+	g_autoptr(xmlBuffer) buffer = xmlBufferCreate();
 	for (xmlNode *n = xmlFirstElementChild(parent); n; n = xmlNextElementSibling(n))
 		if (vt_xml_is(n, name))
 			xmlNodeDump(buffer, n->doc, n, 0, 0);
-	char *text = g_strdup((const char *)xmlBufferContent(buffer));
-	xmlBufferFree(buffer);
-	return text;
+	return g_strdup((const char *)xmlBufferContent(buffer));
 }
 
 static bool is_changed(xmlNode *first, xmlNode *final, const char *name)
@@ -136,7 +135,7 @@ char *first_boot_changes(const char *first, const char *final, const char *scrat
 	DEF_AUTO struct def_vm after = def_read(final);
 	if (!before.valid || !after.valid)
 		return NULL;
-	xmlDoc *doc = vt_xml_read("<" ROOT " format='" FORMAT "'><os/></" ROOT ">");
+	g_autoptr(xmlDoc) doc = vt_xml_read("<" ROOT " format='" FORMAT "'><os/></" ROOT ">");
 	if (!doc)
 		return NULL;
 	struct finding f = {xmlDocGetRootElement(doc), scratch, .made = made};
@@ -146,9 +145,7 @@ char *first_boot_changes(const char *first, const char *final, const char *scrat
 		find_medium(&f, disk, &after);
 	if (f.has_installer)
 		set_text(add_child(f.changes, "on_reboot"), "destroy");
-	char *text = text_of(doc);
-	xmlFreeDoc(doc);
-	return text;
+	return text_of(doc);
 }
 
 /* ---- applying them --------------------------------------------------------------------------- */
@@ -209,7 +206,7 @@ static void apply_medium(const struct def_vm *def, xmlNode *medium, const char *
 char *first_boot_apply(const char *xml, const char *changes, const char *folder)
 {
 	DEF_AUTO struct def_vm def = def_read(xml);
-	xmlDoc *doc = def.valid ? read_changes(changes) : NULL;
+	g_autoptr(xmlDoc) doc = def.valid ? read_changes(changes) : NULL;
 	if (!doc)
 		return NULL;
 	xmlNode *root = xmlDocGetRootElement(doc);
@@ -219,14 +216,11 @@ char *first_boot_apply(const char *xml, const char *changes, const char *folder)
 	for (xmlNode *n = xmlFirstElementChild(root); n; n = xmlNextElementSibling(n))
 		if (vt_xml_is(n, "medium"))
 			apply_medium(&def, n, folder);
-	xmlFreeDoc(doc);
 	return text_of(def.doc);
 }
 
 bool first_boot_ends_at_reboot(const char *changes)
 {
-	xmlDoc *doc = read_changes(changes);
-	bool ends = vt_xml_child(xmlDocGetRootElement(doc), "on_reboot");
-	xmlFreeDoc(doc);
-	return ends;
+	g_autoptr(xmlDoc) doc = read_changes(changes);
+	return vt_xml_child(xmlDocGetRootElement(doc), "on_reboot");
 }

@@ -5,7 +5,7 @@
  */
 #include "vm/definition/portable.h"
 
-#include <stdlib.h>
+#include <glib.h>
 #include <string.h>
 
 /*
@@ -70,9 +70,8 @@ static void shorten(char *xml)
 
 static char *portable_part(const char *xml, size_t len)
 {
-	char *copy = strndup(xml, len);
-	if (copy)
-		shorten(copy);
+	char *copy = g_strndup(xml, len);
+	shorten(copy);
 	return copy;
 }
 
@@ -83,9 +82,7 @@ char *vm_portable(const char *xml)
 
 bool vm_portable_same(const char *text, size_t len, const char *xml)
 {
-	char *a = portable_part(text, len), *b = vm_portable(xml);
-	bool same = a && b && strcmp(a, b) == 0;
-	free(a);
-	free(b);
-	return same;
+	g_autofree char *a = portable_part(text, len);
+	g_autofree char *b = vm_portable(xml);
+	return strcmp(a, b) == 0;
 }

@@ -15,7 +15,7 @@
 
 /*
  * Returns the portable form of a domain, snapshot or checkpoint as libvirt prints it; other texts
- * are copied unchanged. The caller frees it. Returns NULL if out of memory.
+ * are copied unchanged. The caller frees it.
  */
 char *vm_portable(const char *xml);
 /* Returns true if the first len bytes of text have the same portable form as xml. */

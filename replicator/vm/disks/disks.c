@@ -2,10 +2,10 @@
 #include "vm/disks/disks.h"
 
 #include <errno.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include "vm/definition/cache.h"
+#include "vm/files/auto.h"
 
 static xmlNode *driver_of(xmlNode *disk)
 {
@@ -140,20 +140,16 @@ char *vm_disks_format_xml(xmlDoc *doc)
 	xmlChar *text = NULL;
 	int len = 0;
 	xmlDocDumpMemory(doc, &text, &len);
-	char *copy = NULL;
-	if (text)
-		copy = strdup((const char *)text);
+	char *copy = g_strdup((const char *)text);
 	xmlFree(text);
 	return copy;
 }
 
 char *vm_disks_format_device(xmlNode *device)
 {
-	xmlBuffer *buffer = xmlBufferCreate();
+	g_autoptr(xmlBuffer) buffer = xmlBufferCreate();
 	xmlNodeDump(buffer, device->doc, device, 0, 0);
-	char *text = g_strdup((const char *)xmlBufferContent(buffer));
-	xmlBufferFree(buffer);
-	return text;
+	return g_strdup((const char *)xmlBufferContent(buffer));
 }
 
 int vm_disks_check_apart(const struct def_vm *def, struct vt_disks where, struct vt_fail *fail)

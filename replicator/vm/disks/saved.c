@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "vm/disks/saved.h"
 
+#include <glib.h>
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -92,12 +93,8 @@ static const char *const writers[] =
 struct vm_unused *vm_saved_add(struct vm_saved *saved)
 {
 	if (saved->unused_count == saved->unused_room) {
-		unsigned room = saved->unused_room ? saved->unused_room * 2 : 16;
-		struct vm_unused *more = realloc(saved->unused, room * sizeof *more);
-		if (!more)
-			return NULL;
-		saved->unused = more;
-		saved->unused_room = room;
+		saved->unused_room = saved->unused_room ? saved->unused_room * 2 : 16;
+		saved->unused = g_renew(struct vm_unused, saved->unused, saved->unused_room);
 	}
 	struct vm_unused *u = &saved->unused[saved->unused_count++];
 	memset(u, 0, sizeof *u);
@@ -120,11 +117,8 @@ struct vm_disk *vm_saved_add_disk(struct vm_saved *saved, const char *target)
 	size_t count = saved->disk_count + 1;
 	if (count > DISKS_MAX)
 		return NULL;
-	struct vm_disk *more = realloc(saved->disk, count * sizeof *more);
-	if (!more)
-		return NULL;
-	saved->disk = more;
-	struct vm_disk *d = &more[saved->disk_count++];
+	saved->disk = g_renew(struct vm_disk, saved->disk, count);
+	struct vm_disk *d = &saved->disk[saved->disk_count++];
 	memset(d, 0, sizeof *d);
 	snprintf(d->target, sizeof d->target, "%s", target);
 	return d;
@@ -147,12 +141,9 @@ void vm_states_add(struct vm_states *states, const char *path)
 
 void vm_saved_free(struct vm_saved *saved)
 {
-	free(saved->disk);
-	saved->disk = NULL;
-	saved->disk_count = 0;
-	free(saved->unused);
-	saved->unused = NULL;
-	saved->unused_count = saved->unused_room = 0;
+	g_clear_pointer(&saved->disk, g_free);
+	g_clear_pointer(&saved->unused, g_free);
+	saved->disk_count = saved->unused_count = saved->unused_room = 0;
 }
 
 static bool take_unused(struct vm_saved *saved, const char *line, size_t len)
@@ -172,8 +163,6 @@ static bool take_unused(struct vm_saved *saved, const char *line, size_t len)
 	if (writer > VM_WRITER_OTHER)
 		return false;
 	struct vm_unused *u = vm_saved_add(saved);
-	if (!u)
-		return false;
 	*u = (struct vm_unused){.written = {.tv_sec = sec, .tv_nsec = nsec},
 				.size = size,
 				.writer = (enum vm_writer)writer};
@@ -231,10 +220,8 @@ uint64_t vm_saved_sum(const char *xml)
 
 uint64_t vm_saved_portable_sum(const char *xml)
 {
-	char *portable = vm_portable(xml);
-	uint64_t sum = vm_saved_sum(portable ? portable : xml);
-	free(portable);
-	return sum;
+	g_autofree char *portable = vm_portable(xml);
+	return vm_saved_sum(portable);
 }
 
 bool vm_saved_had_sum(const char *xml, uint64_t sum)
@@ -309,12 +296,8 @@ static char *print(const char *xml, const struct vm_saved *saved)
 
 char *vm_saved_format(const char *xml, const struct vm_saved *saved)
 {
-	char *portable = vm_portable(xml);
-	char *text = NULL;
-	if (portable)
-		text = print(portable, saved);
-	free(portable);
-	return text;
+	g_autofree char *portable = vm_portable(xml);
+	return print(portable, saved);
 }
 
 void vm_saved_host(char out[VT_HOST_NAME_MAX + 1])

@@ -65,11 +65,11 @@ struct vm_saved {
 	struct vm_unused *unused;
 };
 
-/* Appends a zeroed entry to the unused overlays and returns it, or NULL if out of memory. */
+/* Appends a zeroed entry to the unused overlays and returns it. */
 struct vm_unused *vm_saved_add(struct vm_saved *saved);
 /*
  * Returns the entry of the disk with this target, adding an empty one if needed. Returns NULL if
- * out of memory, or if there are too many disks.
+ * there are too many disks.
  */
 struct vm_disk *vm_saved_add_disk(struct vm_saved *saved, const char *target);
 /* Returns the entry of the disk with this target, or NULL. */

@@ -28,8 +28,6 @@ void inventory_to_comment(const struct inventory *inventory, struct vm_saved *co
 	}
 	for (const struct inventory_other *other = inventory->others; other; other = other->next) {
 		struct vm_unused *line = vm_saved_add(comment);
-		if (!line)
-			break;
 		g_strlcpy(line->path, other->path, sizeof line->path);
 		line->written.tv_sec = other->stamp.written_ns / (int64_t)VT_NS_PER_S;
 		line->written.tv_nsec = other->stamp.written_ns % (int64_t)VT_NS_PER_S;

@@ -34,10 +34,8 @@ static void take_definition(struct records *r, char *text)
 	vm_saved_parse(r->text, &r->comment);
 	r->xml = g_strndup(r->text, r->comment.xml_len);
 	/* Old units have it as libvirt printed it. */
-	char *portable = NULL;
-	if (r->comment.intact)
-		portable = vm_portable(r->xml);
-	if (portable) {
+	if (r->comment.intact) {
+		char *portable = vm_portable(r->xml);
 		g_free(r->xml);
 		r->xml = portable;
 	}

@@ -21,6 +21,7 @@
 #include "base/text/shell.h"
 #include "base/text/text.h"
 #include "base/text/xml.h"
+#include "vm/files/auto.h"
 #include "vm/running/features.h"
 #include "vm/files/image.h"
 #include "vm/running/live.h"
@@ -61,10 +62,9 @@ static void add_all(xmlNode *needs, virConnectPtr conn, const struct def_vm *def
 		    const char *directory)
 {
 	const struct vm_hypervisor h = {.conn = conn, .type = def->type, .emulator = def->emulator};
-	char *features = vm_features_used(&h, def->cpu.node);
+	g_autofree char *features = vm_features_used(&h, def->cpu.node);
 	vt_xml_set(vt_xml_set(needs, "type", h.type), "emulator", h.emulator);
 	vt_xml_set(needs, "features", features ? features : "");
-	free(features);
 	/* libvirt checks a named model again when QEMU starts, and knows features only on x86. */
 	if (vm_cpu_is_hosts(def->cpu.mode) && strcmp(def->arch, "x86_64") == 0)
 		vt_xml_set(needs, "unchecked", "yes");
@@ -82,14 +82,11 @@ static void add_all(xmlNode *needs, virConnectPtr conn, const struct def_vm *def
 /* Returns the XML as text, which the caller frees, or NULL if it is too long. */
 static char *text_of(xmlNode *needs)
 {
-	xmlBuffer *xml = xmlBufferCreate();
-	bool fits = xml && xmlNodeDump(xml, needs->doc, needs, 0, 0) > 0 &&
-		    xmlBufferLength(xml) < VM_NEEDS_MAX;
-	char *text = NULL;
-	if (fits)
-		text = strdup((const char *)xmlBufferContent(xml));
-	xmlBufferFree(xml);
-	return text;
+	g_autoptr(xmlBuffer) xml = xmlBufferCreate();
+	if (!xml || xmlNodeDump(xml, needs->doc, needs, 0, 0) <= 0 ||
+	    xmlBufferLength(xml) >= VM_NEEDS_MAX)
+		return NULL;
+	return g_strdup((const char *)xmlBufferContent(xml));
 }
 
 char *vm_arrival_needs(virConnectPtr conn, const char *status, const char *directory)
@@ -127,30 +124,27 @@ static int check_features(virConnectPtr conn, const xmlNode *needs, const char *
 	const struct vm_hypervisor h = {.conn = conn,
 					.type = vt_xml_attr(needs, "type"),
 					.emulator = vt_xml_attr(needs, "emulator")};
-	char *offered = vm_features_offered(&h);
-	char *lacking = vm_features_lacking(vt_xml_attr(needs, "features"), offered);
-	int rc = 0;
+	g_autofree char *offered = vm_features_offered(&h);
+	g_autofree char *lacking = vm_features_lacking(vt_xml_attr(needs, "features"), offered);
 	if (refuses_ht(conn, needs, offered))
-		rc = vt_fail(fail, -ENOTSUP,
-			     "the QEMU of %s reports its processor's feature ht in another way, so "
-			     "libvirt refuses it; move it by a restart while the hosts' QEMUs "
-			     "differ",
-			     host);
-	else if (lacking && lacking[0])
-		rc = vt_fail(fail, -ENOTSUP,
-			     "its processor has features that %s lacks (%.120s%s); give it a CPU "
-			     "model that both hosts have",
-			     host, lacking, strlen(lacking) > 120 ? "..." : "");
-	else if (vt_xml_has(needs, "unchecked", "yes") &&
-		 (!lacking || vt_xml_has(needs, "features", "")))
-		rc = vt_fail(
+		return vt_fail(fail, -ENOTSUP,
+			       "the QEMU of %s reports its processor's feature ht in another way, "
+			       "so libvirt refuses it; move it by a restart while the hosts' "
+			       "QEMUs differ",
+			       host);
+	if (lacking && lacking[0])
+		return vt_fail(fail, -ENOTSUP,
+			       "its processor has features that %s lacks (%.120s%s); give it a CPU "
+			       "model that both hosts have",
+			       host, lacking, strlen(lacking) > 120 ? "..." : "");
+	if (vt_xml_has(needs, "unchecked", "yes") &&
+	    (!lacking || vt_xml_has(needs, "features", "")))
+		return vt_fail(
 		    fail, -EIO,
 		    "its processor cannot be compared with that of %s, because libvirt does "
 		    "not list the features of both; see `virsh domcapabilities` on each host",
 		    host);
-	free(lacking);
-	free(offered);
-	return rc;
+	return 0;
 }
 
 static int check_disk(const xmlNode *disk, const char *host, struct vt_fail *fail)
@@ -178,12 +172,10 @@ static bool lacks_network(virConnectPtr conn, const char *name)
 {
 	if (!conn)
 		return false;
-	virNetworkPtr net = virNetworkLookupByName(conn, name);
+	g_autoptr(virNetwork) net = virNetworkLookupByName(conn, name);
 	if (!net)
 		return virGetLastErrorCode() == VIR_ERR_NO_NETWORK;
-	bool off = virNetworkIsActive(net) == 0;
-	virNetworkFree(net);
-	return off;
+	return virNetworkIsActive(net) == 0;
 }
 
 static int check_one(virConnectPtr conn, const xmlNode *n, const char *host, struct vt_fail *fail)
@@ -205,7 +197,7 @@ static int check_one(virConnectPtr conn, const xmlNode *n, const char *host, str
 
 int vm_arrival_check(virConnectPtr conn, const char *needs, const char *host, struct vt_fail *fail)
 {
-	xmlDoc *doc = NULL;
+	g_autoptr(xmlDoc) doc = NULL;
 	if (strlen(needs) < VM_NEEDS_MAX)
 		doc = vt_xml_read(needs);
 	const xmlNode *root = doc ? xmlDocGetRootElement(doc) : NULL;
@@ -214,6 +206,5 @@ int vm_arrival_check(virConnectPtr conn, const char *needs, const char *host, st
 		rc = check_features(conn, root, host, fail);
 	for (const xmlNode *n = root ? root->children : NULL; n && rc == 0; n = n->next)
 		rc = check_one(conn, n, host, fail);
-	xmlFreeDoc(doc);
 	return rc;
 }

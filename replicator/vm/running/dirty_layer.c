@@ -2,17 +2,15 @@
 #include "vm/running/dirty_layer.h"
 
 #include <errno.h>
-#include <stdlib.h>
+#include <glib.h>
 
 #include "vm/running/live.h"
 #include "vm/running/qemu_proc.h"
 
 static bool status_is_still(const char *domain, const char *status)
 {
-	char *now = vm_status_read(domain);
-	bool same = now && strcmp(now, status) == 0;
-	free(now);
-	return same;
+	g_autofree char *now = vm_status_read(domain);
+	return now && strcmp(now, status) == 0;
 }
 
 /*
@@ -26,7 +24,7 @@ void vm_each_running_layer(const char *domain, struct vt_disks where,
 					 enum vm_dirt dirt),
 			   void *ctx)
 {
-	char *status = vm_status_read(domain);
+	g_autofree char *status = vm_status_read(domain);
 	if (!status)
 		return;
 	DEF_AUTO struct def_vm def = def_read_wrapped(status);
@@ -38,7 +36,6 @@ void vm_each_running_layer(const char *domain, struct vt_disks where,
 			       !status_is_still(domain, status));
 		visit(ctx, l, vm_dirt_of(l, in_use));
 	}
-	free(status);
 }
 
 struct refusal {

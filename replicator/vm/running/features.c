@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "vm/running/features.h"
 
-#include <stdlib.h>
-
 #include "base/text/xml.h"
 #include "vm/definition/definition_cpu.h"
+#include "vm/files/auto.h"
 #include "vm/running/live.h"
 
 #define NAME_MAX_BYTES 64
@@ -36,11 +35,12 @@ static bool has(const char *list, const char *name)
 static char *choose(const char *list, bool (*is_chosen)(const char *name, const void *by),
 		    const void *by)
 {
-	char name[NAME_MAX_BYTES], *chosen = calloc(1, strlen(list) + 1), *end = chosen;
-	while (chosen && next_name(&list, name))
+	char name[NAME_MAX_BYTES];
+	GString *chosen = g_string_new("");
+	while (next_name(&list, name))
 		if (is_chosen(name, by))
-			end = stpcpy(stpcpy(end, end > chosen ? " " : ""), name);
-	return chosen;
+			g_string_append_printf(chosen, "%s%s", chosen->len ? " " : "", name);
+	return g_string_free(chosen, false);
 }
 
 /* Newer releases of libvirt add the details of VMX to their old models. QEMU has always had them
@@ -100,14 +100,13 @@ static const char *or_null(const char *text)
 
 static char *ask_baseline(const struct vm_hypervisor *h, const char *cpu_xml)
 {
-	char *all = virConnectBaselineHypervisorCPU(h->conn, or_null(h->emulator), NULL, NULL,
-						    or_null(h->type), &cpu_xml, 1,
-						    VIR_CONNECT_BASELINE_CPU_EXPAND_FEATURES);
-	char *list = NULL;
-	if (all)
-		list = def_cpu_features(all);
-	free(all);
-	return list;
+	g_autofree char *all =
+	    virConnectBaselineHypervisorCPU(h->conn, or_null(h->emulator), NULL, NULL,
+					    or_null(h->type), &cpu_xml, 1,
+					    VIR_CONNECT_BASELINE_CPU_EXPAND_FEATURES);
+	if (!all)
+		return NULL;
+	return def_cpu_features(all);
 }
 
 /* libvirt compares all its models for each answer, and most VMs of a host ask the same. So answers
@@ -118,49 +117,42 @@ static char *remembered(const struct vm_hypervisor *h, const char *question,
 	static struct {
 		char *key, *list;
 	} known[REMEMBERED];
-	char *key;
-	unsigned i = 0;
-	if (!h->conn || asprintf(&key, "%s\n%s\n%s", h->type, h->emulator, question) < 0)
+	if (!h->conn)
 		return NULL;
+	g_autofree char *key = g_strdup_printf("%s\n%s\n%s", h->type, h->emulator, question);
+	unsigned i = 0;
 	while (i < REMEMBERED && known[i].key && strcmp(known[i].key, key) != 0)
 		i++;
-	if (i < REMEMBERED && !known[i].key) {
-		known[i].key = key;
-		known[i].list = ask(h, question);
-	} else {
-		free(key);
-	}
 	if (i == REMEMBERED)
 		return ask(h, question);
-	if (!known[i].list)
-		return NULL;
-	return strdup(known[i].list);
+	if (!known[i].key) {
+		known[i].key = g_steal_pointer(&key);
+		known[i].list = ask(h, question);
+	}
+	return g_strdup(known[i].list);
 }
 
 /* Returns the features of a <cpu> that has a model and changes to it. */
 static char *expand(const struct vm_hypervisor *h, const xmlNode *cpu)
 {
-	char *xml = def_cpu_model(cpu);
-	char *list = NULL;
-	if (xml)
-		list = remembered(h, xml, ask_baseline);
-	free(xml);
-	return list;
+	g_autofree char *xml = def_cpu_model(cpu);
+	if (!xml)
+		return NULL;
+	return remembered(h, xml, ask_baseline);
 }
 
 static char *ask_offer(const struct vm_hypervisor *h, const char *mode)
 {
-	char *list = NULL, *xml = virConnectGetDomainCapabilities(h->conn, or_null(h->emulator),
-								  NULL, NULL, or_null(h->type), 0);
-	xmlDoc *doc = NULL;
+	char *list = NULL;
+	g_autofree char *xml = virConnectGetDomainCapabilities(h->conn, or_null(h->emulator), NULL,
+							       NULL, or_null(h->type), 0);
+	g_autoptr(xmlDoc) doc = NULL;
 	if (xml)
 		doc = vt_xml_read(xml);
 	const xmlNode *cpu = vt_xml_child(doc ? xmlDocGetRootElement(doc) : NULL, "cpu");
 	for (const xmlNode *n = cpu ? cpu->children : NULL; n && !list; n = n->next)
 		if (strcmp(vt_xml_attr(n, "name"), mode) == 0)
 			list = expand(h, n);
-	xmlFreeDoc(doc);
-	free(xml);
 	return list;
 }
 
@@ -172,12 +164,9 @@ char *vm_features_offered(const struct vm_hypervisor *h)
 /* libvirt has turned host-model into a model by now. */
 char *vm_features_used(const struct vm_hypervisor *h, const xmlNode *cpu)
 {
-	char *offered = vm_features_offered(h);
-	char *of_model = NULL;
+	g_autofree char *offered = vm_features_offered(h);
+	g_autofree char *of_model = NULL;
 	if (!vm_cpu_is_hosts(def_cpu_mode(cpu)))
 		of_model = expand(h, cpu);
-	char *used = vm_features_of_guest(cpu, offered, of_model);
-	free(of_model);
-	free(offered);
-	return used;
+	return vm_features_of_guest(cpu, offered, of_model);
 }

@@ -3,7 +3,6 @@
 
 #include <errno.h>
 #include <fcntl.h>
-#include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
 #include <unistd.h>
@@ -12,6 +11,7 @@
 #include "base/process/spawn.h"
 #include "base/text/advice.h"
 #include "base/text/domain.h"
+#include "vm/files/auto.h"
 #include "vm/files/file.h"
 #include "vm/running/qemu_proc.h"
 #include "vm/disks/spare.h"
@@ -139,7 +139,7 @@ bool vm_only_copy_query(virConnectPtr conn, const struct vt_unitconf *unit,
 	const struct vt_disks where =
 	    vt_disks_with_volumes(conn, directory,
 				  directory[0] ? VT_WORD("%s/data", unit->store) : "");
-	virDomainPtr dom = NULL;
+	g_autoptr(virDomain) dom = NULL;
 	if (conn)
 		dom = virDomainLookupByName(conn, unit->domain);
 	bool found = dom != NULL;
@@ -156,8 +156,6 @@ bool vm_only_copy_query(virConnectPtr conn, const struct vt_unitconf *unit,
 	}
 	if (!found)
 		*out = (struct vm_only_copy){.text = ""};
-	if (dom)
-		virDomainFree(dom);
 	return found;
 }
 

@@ -9,6 +9,7 @@
 #include "base/text/json_read.h"
 #include "base/text/shell.h"
 #include "protocol/link/link.h"
+#include "vm/files/auto.h"
 #include "vm/running/connect.h"
 
 struct secrets {
@@ -96,15 +97,13 @@ static int define(virConnectPtr conn, const struct json_object *from, struct vt_
 {
 	size_t length;
 	g_autofree unsigned char *value = g_base64_decode(vt_json_get_text(from, "value"), &length);
-	virSecretPtr secret = virSecretDefineXML(conn, vt_json_get_text(from, "xml"), 0);
+	g_autoptr(virSecret) secret = virSecretDefineXML(conn, vt_json_get_text(from, "xml"), 0);
 	int rc = 0;
 	if (!secret || virSecretSetValue(secret, value, length, 0) != 0)
 		rc = vt_fail(fail, -EIO, "libvirt does not take the secret %.36s: %s",
 			     vt_json_get_text(from, "uuid"), virGetLastErrorMessage());
 	if (secret && rc < 0)
 		virSecretUndefine(secret);
-	if (secret)
-		virSecretFree(secret);
 	return rc;
 }
 

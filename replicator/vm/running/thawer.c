@@ -20,6 +20,7 @@
 #include "base/text/shell.h"
 #include "base/unit_paths.h"
 #include "vm/definition/definition.h"
+#include "vm/files/auto.h"
 #include "vm/running/connect.h"
 #include "vm/running/domain.h"
 #include "vm/running/guest_agent.h"
@@ -50,20 +51,15 @@ static int thaw(const struct guest *g, virDomainPtr dom, struct vt_fail *fail)
 /* Returns how many file systems were still frozen. libvirt may be restarted between two tries. */
 static int try_once(const struct guest *g, struct vt_fail *fail)
 {
-	virConnectPtr conn = vm_libvirt_open(VT_LIBVIRT_URI);
-	virDomainPtr dom = NULL;
-	int rc = 0;
+	g_autoptr(virConnect) conn = vm_libvirt_open(VT_LIBVIRT_URI);
+	g_autoptr(virDomain) dom = NULL;
 	if (conn)
 		dom = virDomainLookupByUUIDString(conn, g->uuid);
-	if (dom) {
-		rc = thaw(g, dom, fail);
-		virDomainFree(dom);
-	} else if (virGetLastErrorCode() != VIR_ERR_NO_DOMAIN) {
-		rc = vt_fail(fail, -EIO, "%s", virGetLastErrorMessage());
-	}
-	if (conn)
-		virConnectClose(conn);
-	return rc;
+	if (dom)
+		return thaw(g, dom, fail);
+	if (virGetLastErrorCode() != VIR_ERR_NO_DOMAIN)
+		return vt_fail(fail, -EIO, "%s", virGetLastErrorMessage());
+	return 0;
 }
 
 /* The cluster removes the mark when it stops the VM. A new file of that name is another's. */

@@ -13,6 +13,7 @@
 #include "base/process/spawn.h"
 #include "base/paths.h"
 #include "vm/disks/disks.h"
+#include "vm/files/auto.h"
 #include "vm/running/connect.h"
 
 #define FILE_BYTES_MAX (1 << 30)
@@ -63,17 +64,13 @@ static xmlDoc *take_xml(char *text)
 
 static bool has_devices(void *ctx, const char *name)
 {
-	virNetworkPtr network = virNetworkLookupByName(ctx, name);
-	xmlDoc *doc = NULL;
+	g_autoptr(virNetwork) network = virNetworkLookupByName(ctx, name);
+	g_autoptr(xmlDoc) doc = NULL;
 	if (network)
 		doc = take_xml(virNetworkGetXMLDesc(network, 0));
 	const char *mode =
 	    vt_xml_attr(vt_xml_child(doc ? xmlDocGetRootElement(doc) : NULL, "forward"), "mode");
-	bool has = strcmp(mode, "hostdev") == 0 || strcmp(mode, "passthrough") == 0;
-	xmlFreeDoc(doc);
-	if (network)
-		virNetworkFree(network);
-	return has;
+	return strcmp(mode, "hostdev") == 0 || strcmp(mode, "passthrough") == 0;
 }
 
 /* A label is "+64055:+64055", or has names. */
@@ -92,7 +89,7 @@ static void take_user(struct trial_launch *t, const char *label)
 
 static void ask_security(struct trial_launch *t)
 {
-	xmlDoc *doc = take_xml(virConnectGetCapabilities(t->conn));
+	g_autoptr(xmlDoc) doc = take_xml(virConnectGetCapabilities(t->conn));
 	const xmlNode *host = vt_xml_child(doc ? xmlDocGetRootElement(doc) : NULL, "host");
 	for (const xmlNode *n = host ? host->children : NULL; n; n = n->next) {
 		const char *model = vt_xml_text(vt_xml_child(n, "model"));
@@ -100,7 +97,6 @@ static void ask_security(struct trial_launch *t)
 		if (strcmp(model, "dac") == 0)
 			take_user(t, vt_xml_text(vt_xml_child(n, "baselabel")));
 	}
-	xmlFreeDoc(doc);
 }
 
 bool trial_build_definition(struct trial_launch *t, const struct def_vm *real)
@@ -119,12 +115,9 @@ bool trial_build_definition(struct trial_launch *t, const struct def_vm *real)
 
 virDomainPtr trial_create(const struct trial_launch *t)
 {
-	char *xml = vm_disks_format_xml(t->copy->doc);
-	virDomainPtr dom =
-	    virDomainCreateXML(t->conn, xml,
-			       VIR_DOMAIN_START_PAUSED | VIR_DOMAIN_START_AUTODESTROY);
-	free(xml);
-	return dom;
+	g_autofree char *xml = vm_disks_format_xml(t->copy->doc);
+	return virDomainCreateXML(t->conn, xml,
+				  VIR_DOMAIN_START_PAUSED | VIR_DOMAIN_START_AUTODESTROY);
 }
 
 bool trial_copy_file(const char *from, const char *to)

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "vm/trial/record.h"
 
+#include <glib.h>
 #include <glob.h>
 #include <libvirt/virterror.h>
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 #include <sys/param.h>
 #include <sys/stat.h>
@@ -77,13 +77,10 @@ static int prefix_at(const char *text)
 
 void trial_reason(char out[TRIAL_REASON], const char *message)
 {
-	char *plain = strdup(message), *to = plain;
-	for (const char *from = message; plain && *(from += prefix_at(from));)
-		*to++ = *from++;
-	if (plain)
-		*to = '\0';
-	vt_abridge(out, TRIAL_REASON, HEAD_BYTES, plain ? plain : message);
-	free(plain);
+	g_autoptr(GString) plain = g_string_new("");
+	for (const char *from = message; *(from += prefix_at(from)); from++)
+		g_string_append_c(plain, *from);
+	vt_abridge(out, TRIAL_REASON, HEAD_BYTES, plain->str);
 }
 
 long trial_now_ms(void)

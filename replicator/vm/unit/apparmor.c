@@ -3,9 +3,9 @@
 
 #include <errno.h>
 #include <fcntl.h>
+#include <glib.h>
 #include <stdint.h>
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
 #include <unistd.h>
@@ -27,12 +27,12 @@
 #define TURN_MS (2 * PARSER_LIMIT_MS)
 
 /* Writes a path for use in quotes, escaping the only characters that have a meaning there. */
-static void put_path(FILE *out, const char *path)
+static void put_path(GString *out, const char *path)
 {
 	for (; *path; path++) {
 		if (strchr("\"\\?*[]{}^", *path))
-			fputc('\\', out);
-		fputc(*path, out);
+			g_string_append_c(out, '\\');
+		g_string_append_c(out, *path);
 	}
 }
 
@@ -42,26 +42,26 @@ static bool ends_with(const char *line, size_t size, const char *end)
 	return size >= n && memcmp(line + size - n, end, n) == 0;
 }
 
-static void put_unmarked(FILE *out, const char *old, const char *mark)
+static void put_unmarked(GString *out, const char *old, const char *mark)
 {
 	for (size_t size; *old; old += size + (old[size] == '\n')) {
 		size = strcspn(old, "\n");
 		if (!ends_with(old, size, mark))
-			fprintf(out, "%.*s\n", (int)size, old);
+			g_string_append_printf(out, "%.*s\n", (int)size, old);
 	}
 }
 
 /* Copies all rules but this unit's, and appends the unit's rule if directory is not NULL. */
-static void put_rules(FILE *out, const char *old, const char *unit, const char *directory)
+static void put_rules(GString *out, const char *old, const char *unit, const char *directory)
 {
 	char mark[128];
 	snprintf(mark, sizeof mark, " # vmtwin: unit %s", unit);
 	put_unmarked(out, old, mark);
 	if (!directory)
 		return;
-	fputc('"', out);
+	g_string_append_c(out, '"');
 	put_path(out, directory);
-	fprintf(out, "/{,**}\" r,%s\n", mark);
+	g_string_append_printf(out, "/{,**}\" r,%s\n", mark);
 }
 
 /* Replaces the file atomically, because the profile cannot be loaded with half a line in it. */
@@ -75,8 +75,7 @@ static int write_rule(const char *dir, const char *unit, const char *directory,
 		      struct vt_fail *fail)
 {
 	static char old[VT_CONF_FILE_MAX];
-	char path[DIR_PATH_MAX], *text = NULL;
-	size_t size;
+	char path[DIR_PATH_MAX];
 	snprintf(path, sizeof path, "%s/local", dir);
 	int rc = dir_make(path, 0755);
 	if (rc < 0)
@@ -86,20 +85,14 @@ static int write_rule(const char *dir, const char *unit, const char *directory,
 	rc = vt_read_file(path, old, sizeof old, fail);
 	if (rc < 0 && rc != -ENOENT)
 		return rc;
-	FILE *out = open_memstream(&text, &size);
-	if (!out)
-		return vt_fail(fail, -ENOMEM, "out of memory writing %s", path);
-	put_rules(out, old, unit, directory);
-	rc = 0;
-	if (fclose(out) != 0)
-		rc = -ENOMEM;
-	bool changed = rc == 0 && strcmp(text, old) != 0;
-	if (changed)
-		rc = replace(path, text);
-	free(text);
+	g_autoptr(GString) text = g_string_new("");
+	put_rules(text, old, unit, directory);
+	if (strcmp(text->str, old) == 0)
+		return 0;
+	rc = replace(path, text->str);
 	if (rc < 0)
 		return vt_fail(fail, rc, "cannot write %s: %s", path, strerror(-rc));
-	return changed;
+	return 1;
 }
 
 static bool kernel_confines(void)
@@ -158,7 +151,7 @@ int apparmor_drop_denial(const char *dir, const char *uuid, const char *image, s
 	struct vt_fail doubt, why = {};
 	const char *path = VT_WORD("%s/libvirt/libvirt-%s.files", dir, uuid);
 	const char *denial = VT_WORD("  deny \"%s\" w,\n", image);
-	char *rules = vm_read_file(path, &doubt, &why);
+	g_autofree char *rules = vm_read_file(path, &doubt, &why);
 	if (!rules && why.code == -ENOENT)
 		return 0;
 	if (!rules)
@@ -169,13 +162,12 @@ int apparmor_drop_denial(const char *dir, const char *uuid, const char *image, s
 	int rc = 0;
 	if (changed)
 		rc = replace(path, rules);
-	free(rules);
 	if (rc < 0)
 		return vt_fail(fail, rc, "cannot write %s: %s", path, strerror(-rc));
 	return 0;
 }
 
-static void put_taps(FILE *out, pid_t qemu)
+static void put_taps(GString *out, pid_t qemu)
 {
 	VT_DIR_EACH (fd, VT_WORD("/proc/%d/fd", (int)qemu)) {
 		char path[32] = "";
@@ -184,26 +176,19 @@ static void put_taps(FILE *out, pid_t qemu)
 			continue;
 		const char *number = path + strlen(TAP);
 		if (number[strspn(number, "0123456789")] == '\0')
-			fprintf(out, "  %s rw," TAP_MARK "\n", path);
+			g_string_append_printf(out, "  %s rw," TAP_MARK "\n", path);
 	}
 }
 
-/* Returns the profile with the rules for these taps at its end, to be freed, or NULL. */
+/* Returns the profile with the rules for these taps at its end, to be freed. */
 static char *with_taps(const char *profile, const char *last_line, pid_t qemu)
 {
-	char *text = NULL, *body = strndup(profile, (size_t)(last_line - profile));
-	size_t size;
-	FILE *out = NULL;
-	if (body)
-		out = open_memstream(&text, &size);
-	if (out) {
-		put_unmarked(out, body, TAP_MARK);
-		put_taps(out, qemu);
-		fputs(last_line, out);
-		fclose(out);
-	}
-	free(body);
-	return text;
+	g_autofree char *body = g_strndup(profile, (size_t)(last_line - profile));
+	GString *out = g_string_new("");
+	put_unmarked(out, body, TAP_MARK);
+	put_taps(out, qemu);
+	g_string_append(out, last_line);
+	return g_string_free(out, false);
 }
 
 int apparmor_keep_taps(const char *dir, const char *uuid, pid_t qemu, struct vt_fail *fail)
@@ -219,12 +204,9 @@ int apparmor_keep_taps(const char *dir, const char *uuid, pid_t qemu, struct vt_
 		last_line = at + 1;
 	if (!last_line)
 		return 0; /* not of libvirt's making */
-	char *text = with_taps(old, last_line, qemu);
-	if (!text)
-		rc = -ENOMEM;
-	else if (strcmp(text, old) != 0)
+	g_autofree char *text = with_taps(old, last_line, qemu);
+	if (strcmp(text, old) != 0)
 		rc = replace(path, text);
-	free(text);
 	if (rc < 0)
 		return vt_fail(fail, rc, "cannot write %s: %s", path, strerror(-rc));
 	return 0;

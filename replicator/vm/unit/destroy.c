@@ -2,8 +2,8 @@
 #include "vm/unit/destroy.h"
 
 #include <errno.h>
+#include <glib.h>
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
@@ -107,10 +107,8 @@ static int give_back_tpm(const struct destroy_job *j, struct vt_fail *fail)
 	static const char element[] = "<uuid>";
 	bool has_data = dir_kind(j->data) != DIR_ABSENT;
 	const char *files = has_data ? j->data : j->conf.directory;
-	char path[DIR_PATH_MAX + sizeof j->conf.domain + 8], uuid[37] = "",
-							     *xml = calloc(1, XML_MAX);
-	if (!xml)
-		return vt_fail(fail, -ENOMEM, "out of memory");
+	char path[DIR_PATH_MAX + sizeof j->conf.domain + 8], uuid[37] = "";
+	g_autofree char *xml = g_malloc0(XML_MAX);
 	snprintf(path, sizeof path, "%s/%s.xml", files, j->conf.domain);
 	const char *at = NULL;
 	if (vt_read_file(path, xml, XML_MAX, NULL) == 0)
@@ -118,7 +116,6 @@ static int give_back_tpm(const struct destroy_job *j, struct vt_fail *fail)
 	if (at)
 		snprintf(uuid, sizeof uuid, "%s", at + sizeof element - 1);
 	int rc = restore_states(j, xml, files, fail);
-	free(xml);
 	if (rc < 0)
 		return rc;
 	return vt_tpm_release(j->conf.domain, uuid, files, fail);

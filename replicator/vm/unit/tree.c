@@ -3,6 +3,7 @@
 
 #include <errno.h>
 #include <fts.h>
+#include <glib.h>
 #include <stdbool.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -14,7 +15,7 @@
 #include "base/text/shell.h"
 #include "mirror/store/store.h"
 
-/* While the tree is read: the inodes, and for files with several names how many were met. */
+/* A file with several names, and how many of them were met. */
 struct names {
 	uint64_t inode;
 	uint32_t met, all;
@@ -24,59 +25,37 @@ struct names {
 struct reader {
 	struct tree *tree;
 	const char *dir;
-	struct names *multi;
-	size_t multi_count, multi_cap, inode_cap;
+	GArray *inodes; /* of uint64_t */
+	GArray *multi;	/* of struct names */
 	struct vt_fail *fail;
 	bool linked; /* further names outside don't matter */
 };
 
 static int add_inode(struct reader *r, uint64_t inode)
 {
-	struct tree *t = r->tree;
-	if (t->count == TREE_FILES_MAX)
+	if (r->inodes->len == TREE_FILES_MAX)
 		return vt_fail(r->fail, -EFBIG,
 			       "%s contains more than %d files, which is too many for one VM; give "
 			       "the directory of a single VM",
 			       r->dir, TREE_FILES_MAX);
-	if (t->count == r->inode_cap) {
-		size_t cap = r->inode_cap ? r->inode_cap * 2 : 256;
-		uint64_t *more = realloc(t->inode, cap * sizeof *more);
-		if (!more)
-			return vt_fail(r->fail, -ENOMEM, "out of memory reading %s", r->dir);
-		t->inode = more;
-		r->inode_cap = cap;
-	}
-	t->inode[t->count++] = inode;
+	g_array_append_val(r->inodes, inode);
 	return 0;
 }
 
 /* Few files have several names, so a list is fast enough. */
-static int add_name(struct reader *r, const FTSENT *e)
+static void add_name(struct reader *r, const FTSENT *e)
 {
-	struct names *n = NULL;
-	for (size_t i = 0; i < r->multi_count && !n; i++)
-		if (r->multi[i].inode == e->fts_statp->st_ino)
-			n = &r->multi[i];
-	if (!n) {
-		if (r->multi_count == r->multi_cap) {
-			size_t cap = r->multi_cap ? r->multi_cap * 2 : 16;
-			struct names *more = realloc(r->multi, cap * sizeof *more);
-			if (!more)
-				return vt_fail(r->fail, -ENOMEM, "out of memory reading %s",
-					       r->dir);
-			r->multi = more;
-			r->multi_cap = cap;
-		}
-		n = &r->multi[r->multi_count++];
-		*n = (struct names){.inode = e->fts_statp->st_ino};
-	}
+	const struct names first = {.inode = e->fts_statp->st_ino};
+	unsigned i = 0;
+	while (i < r->multi->len && g_array_index(r->multi, struct names, i).inode != first.inode)
+		i++;
+	if (i == r->multi->len)
+		g_array_append_val(r->multi, first);
+	struct names *n = &g_array_index(r->multi, struct names, i);
 	n->met++;
 	n->all = (uint32_t)e->fts_statp->st_nlink;
-	free(n->path);
-	n->path = strdup(e->fts_path);
-	if (!n->path)
-		return vt_fail(r->fail, -ENOMEM, "out of memory reading %s", r->dir);
-	return 0;
+	g_free(n->path);
+	n->path = g_strdup(e->fts_path);
 }
 
 static void note_link(struct reader *r, const FTSENT *e)
@@ -93,7 +72,6 @@ static void note_link(struct reader *r, const FTSENT *e)
 static int add_entry(struct reader *r, const FTSENT *e, dev_t dev)
 {
 	const struct stat *st = e->fts_statp;
-	int rc = 0;
 	switch (e->fts_info) {
 	case FTS_DP:
 		return 0;
@@ -124,9 +102,7 @@ static int add_entry(struct reader *r, const FTSENT *e, dev_t dev)
 			       "mirrored; move the innermost ones out",
 			       r->dir, STORE_DEPTH_MAX);
 	if (e->fts_info != FTS_D && st->st_nlink > 1 && !r->linked)
-		rc = add_name(r, e);
-	if (rc != 0)
-		return rc;
+		add_name(r, e);
 	return add_inode(r, st->st_ino);
 }
 
@@ -153,23 +129,32 @@ static int read_all(struct reader *r, FTS *fts)
 		rc = vt_fail(r->fail, -errno, "cannot read %s: %s", r->dir, strerror(errno));
 	r->tree->dev_major = major(dev);
 	r->tree->dev_minor = minor(dev);
-	for (size_t i = 0; i < r->multi_count && rc == 0; i++)
-		if (r->multi[i].met < r->multi[i].all)
+	for (unsigned i = 0; i < r->multi->len && rc == 0; i++) {
+		const struct names *n = &g_array_index(r->multi, struct names, i);
+		if (n->met < n->all)
 			rc = vt_fail(r->fail, -EMLINK,
 				     "%s has a second name (hard link) outside %s, through which "
 				     "it could be changed without being mirrored; replace it by a "
 				     "copy: `%s`",
-				     r->multi[i].path, r->dir,
+				     n->path, r->dir,
 				     VT_SHELL("sh", "-c",
 					      ("cp -a --sparse=always \"$0\" \"$0.copy\" && mv "
 					       "\"$0.copy\" \"$0\""),
-					      r->multi[i].path));
+					      n->path));
+	}
 	return rc;
 }
 
 static int read_tree(struct tree *tree, const char *dir, bool linked, struct vt_fail *fail)
 {
-	struct reader r = {.tree = tree, .dir = dir, .fail = fail, .linked = linked};
+	g_autoptr(GArray) inodes = g_array_new(false, false, sizeof(uint64_t));
+	g_autoptr(GArray) multi = g_array_new(false, false, sizeof(struct names));
+	struct reader r = {.tree = tree,
+			   .dir = dir,
+			   .inodes = inodes,
+			   .multi = multi,
+			   .fail = fail,
+			   .linked = linked};
 	char path[4096];
 	char *const roots[] = {path, NULL};
 	*tree = (struct tree){};
@@ -179,9 +164,9 @@ static int read_tree(struct tree *tree, const char *dir, bool linked, struct vt_
 		return vt_fail(fail, -errno, "cannot read %s: %s", dir, strerror(errno));
 	int rc = read_all(&r, fts);
 	fts_close(fts);
-	for (size_t i = 0; i < r.multi_count; i++)
-		free(r.multi[i].path);
-	free(r.multi);
+	for (unsigned i = 0; i < multi->len; i++)
+		g_free(g_array_index(multi, struct names, i).path);
+	tree->inode = g_array_steal(inodes, &tree->count);
 	if (rc < 0)
 		tree_free(tree);
 	else
@@ -201,6 +186,6 @@ int tree_scan_linked(struct tree *tree, const char *dir, struct vt_fail *fail)
 
 void tree_free(struct tree *tree)
 {
-	free(tree->inode);
+	g_free(tree->inode);
 	*tree = (struct tree){};
 }
