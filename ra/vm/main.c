@@ -6,6 +6,7 @@
 #include "ra/vm/vm.h"
 
 #include <errno.h>
+#include <glib.h>
 #include <signal.h>
 #include <stdlib.h>
 #include <string.h>
@@ -98,8 +99,7 @@ static enum ocf_code run_validate(struct ocf_run *run)
 	const char *level = getenv("OCF_CHECK_LEVEL");
 	if (level && atoi(level) >= 10) { /* only where the directory is mounted */
 		struct vt_fail doubt, fail = {.code = 0};
-		char *xml = vm_read_file(vm.config, &doubt, &fail);
-		free(xml);
+		g_autofree char *xml = vm_read_file(vm.config, &doubt, &fail);
 		if (!xml)
 			return ocf_fail(OCF_ERR_INSTALLED, "can't read %s: %s", vm.config,
 					fail.text);

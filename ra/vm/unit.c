@@ -3,8 +3,8 @@
 
 #include <errno.h>
 #include <fcntl.h>
+#include <glib.h>
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
 #include <unistd.h>
@@ -40,10 +40,8 @@ void vm_unit_understand(const char *text, struct vm_unit *out)
 	while (*text) {
 		struct vt_fail ignored = {.code = 0};
 		size_t len = strcspn(text, "\n");
-		char *line = strndup(text, len);
-		if (line)
-			vt_unitconf_pairs(line, "", take_pair, out, &ignored);
-		free(line);
+		g_autofree char *line = g_strndup(text, len);
+		vt_unitconf_pairs(line, "", take_pair, out, &ignored);
 		text += len + (text[len] == '\n');
 	}
 }
@@ -51,11 +49,10 @@ void vm_unit_understand(const char *text, struct vm_unit *out)
 static void understand_file(const char *unit, struct vm_unit *out)
 {
 	struct vt_fail ignored = {.code = 0};
-	char *text = malloc(VT_CONF_FILE_MAX);
+	g_autofree char *text = g_malloc(VT_CONF_FILE_MAX);
 	const char *path = VT_UNIT_FILE(VT_UNIT_DIR, unit);
-	if (text && vt_read_file(path, text, VT_CONF_FILE_MAX, &ignored) == 0)
+	if (vt_read_file(path, text, VT_CONF_FILE_MAX, &ignored) == 0)
 		vm_unit_understand(text, out);
-	free(text);
 	if (!out->domain[0])
 		snprintf(out->domain, sizeof out->domain, "%s", unit);
 }

@@ -7,6 +7,7 @@
 
 #include <errno.h>
 #include <fcntl.h>
+#include <glib.h>
 #include <poll.h>
 #include <signal.h>
 #include <stdarg.h>
@@ -143,10 +144,8 @@ static bool may_have_backup(const struct vm *vm)
 	if (!vm_is_local_qemu(vm))
 		return true;
 	snprintf(path, sizeof path, VM_STATUS_DIR "/%s.xml", vm->domain);
-	char *status = vm_read_file(path, &doubt, &fail);
-	bool may = status ? strstr(status, "<domainbackup") != NULL : fail.code != -ENOENT;
-	free(status);
-	return may;
+	g_autofree char *status = vm_read_file(path, &doubt, &fail);
+	return status ? strstr(status, "<domainbackup") != NULL : fail.code != -ENOENT;
 }
 
 /*
@@ -155,25 +154,24 @@ static bool may_have_backup(const struct vm *vm)
  */
 static void send_texts(const struct vm *vm, virDomainPtr dom, int fd)
 {
-	char *before = virDomainGetXMLDesc(dom, 0);
-	char *xml = NULL, *after = NULL, *live = NULL, *backup = NULL;
-	if (before)
-		xml = virDomainGetXMLDesc(dom, VM_INACTIVE);
-	if (xml)
-		after = virDomainGetXMLDesc(dom, 0);
-	bool steady = after && vm_disks_same_images(before, after);
-	if (steady)
-		live = vm_volumes_as_files(vm, after);
-	free(before);
-	free(after);
-	if (live && may_have_backup(vm))
+	g_autofree char *before = virDomainGetXMLDesc(dom, 0);
+	if (!before)
+		return;
+	g_autofree char *xml = virDomainGetXMLDesc(dom, VM_INACTIVE);
+	if (!xml)
+		return;
+	g_autofree char *after = virDomainGetXMLDesc(dom, 0);
+	if (!after || !vm_disks_same_images(before, after))
+		return;
+	g_autofree char *live = vm_volumes_as_files(vm, after);
+	if (!live)
+		return;
+	g_autofree char *backup = NULL;
+	if (may_have_backup(vm))
 		backup = virDomainBackupGetXMLDesc(dom, 0);
-	if (live && vm_send_text(fd, xml) && vm_send_text(fd, live) &&
+	if (vm_send_text(fd, xml) && vm_send_text(fd, live) &&
 	    vm_send_text(fd, backup ? backup : ""))
 		vm_history_send(dom, fd);
-	free(xml);
-	free(live);
-	free(backup);
 }
 
 static bool wait_for(int fd, uint64_t end_ns)

@@ -2,8 +2,8 @@
 #include "ra/vm/definition/namesake.h"
 
 #include <errno.h>
+#include <glib.h>
 #include <libvirt/virterror.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include "base/text/shell.h"
@@ -66,25 +66,21 @@ virDomainPtr vm_rename_back(struct vm *vm, enum ocf_code *code)
 	struct vt_fail doubt = {.code = 0}, fail = {.code = 0};
 	*code = OCF_SUCCESS;
 	guard_doing(vm->note, "reading %s", vm->config);
-	char *xml = NULL, *name = NULL;
-	virDomainPtr dom = NULL;
-	if (vm->config[0])
-		xml = vm_read_file(vm->config, &doubt, &fail);
-	if (xml && doubt.code == 0)
-		dom = find_by_uuid(vm, xml);
-	if (dom)
-		name = strdup(virDomainGetName(dom));
-	if (name && strcmp(name, vm->domain) != 0)
+	if (!vm->config[0])
+		return NULL;
+	g_autofree char *xml = vm_read_file(vm->config, &doubt, &fail);
+	if (!xml || doubt.code != 0)
+		return NULL;
+	virDomainPtr dom = find_by_uuid(vm, xml);
+	if (!dom)
+		return NULL;
+	g_autofree char *name = g_strdup(virDomainGetName(dom));
+	if (strcmp(name, vm->domain) != 0)
 		*code = rename_back(vm, dom, name, xml);
-	if (dom) {
-		virDomainFree(dom); /* the handle has the old name */
-		dom = NULL;
-		if (*code == OCF_SUCCESS)
-			dom = virDomainLookupByName(vm->conn, vm->domain);
-	}
-	free(name);
-	free(xml);
-	return dom;
+	virDomainFree(dom); /* the handle has the old name */
+	if (*code != OCF_SUCCESS)
+		return NULL;
+	return virDomainLookupByName(vm->conn, vm->domain);
 }
 
 /* ---- the same name, another uuid ------------------------------------------------------------- */

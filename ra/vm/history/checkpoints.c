@@ -5,17 +5,17 @@
 
 #include "ra/vm/history/history.h"
 #include "vm/disks/disks.h"
+#include "vm/files/auto.h"
 
 /* Percent of start's time limit. Checkpoints that are not verified by then stay as they are. */
 #define VERIFY_SHARE 60
 
 static bool send_one(virDomainCheckpointPtr checkpoint, int fd)
 {
-	char *xml = virDomainCheckpointGetXMLDesc(checkpoint, VIR_DOMAIN_CHECKPOINT_XML_SECURE);
-	bool sent = xml && vm_send_text(fd, virDomainCheckpointGetName(checkpoint)) &&
-		    vm_send_text(fd, xml);
-	free(xml);
-	return sent;
+	g_autofree char *xml =
+	    virDomainCheckpointGetXMLDesc(checkpoint, VIR_DOMAIN_CHECKPOINT_XML_SECURE);
+	return xml && vm_send_text(fd, virDomainCheckpointGetName(checkpoint)) &&
+	       vm_send_text(fd, xml);
 }
 
 static bool send_all(virDomainPtr dom, int fd)
@@ -35,10 +35,8 @@ static bool send_all(virDomainPtr dom, int fd)
 
 static bool redefine(virDomainPtr dom, const char *xml, [[maybe_unused]] bool current)
 {
-	virDomainCheckpointPtr checkpoint =
+	g_autoptr(virDomainCheckpoint) checkpoint =
 	    virDomainCheckpointCreateXML(dom, xml, VIR_DOMAIN_CHECKPOINT_CREATE_REDEFINE);
-	if (checkpoint)
-		virDomainCheckpointFree(checkpoint);
 	return checkpoint != NULL;
 }
 
@@ -68,8 +66,7 @@ const struct vm_kind vm_checkpoints = {"checkpoints", "checkpoint", send_all,
 /* Returns the checkpoint's XML as that of one which has only this disk, and no parent. */
 static char *with_one_disk(const char *xml, unsigned number)
 {
-	char *text = NULL;
-	xmlDoc *doc = vt_xml_read(xml);
+	g_autoptr(xmlDoc) doc = vt_xml_read(xml);
 	xmlNode *root = doc ? xmlDocGetRootElement(doc) : NULL;
 	const xmlNode *disks = vt_xml_child(root, "disks");
 	unsigned count = 0;
@@ -80,10 +77,9 @@ static char *with_one_disk(const char *xml, unsigned number)
 		vt_xml_set(disk, "checkpoint", "no");
 		xmlUnsetProp(disk, BAD_CAST "bitmap");
 	}
-	if (number < count)
-		text = vm_disks_format_xml(doc);
-	xmlFreeDoc(doc);
-	return text;
+	if (number >= count)
+		return NULL;
+	return vm_disks_format_xml(doc);
 }
 
 /*
@@ -95,14 +91,11 @@ static void delete_bitmaps(virDomainPtr dom, const char *xml)
 {
 	char *one;
 	for (unsigned number = 0; (one = with_one_disk(xml, number)); number++) {
-		virDomainCheckpointPtr part =
+		g_autoptr(virDomainCheckpoint) part =
 		    virDomainCheckpointCreateXML(dom, one, VIR_DOMAIN_CHECKPOINT_CREATE_REDEFINE);
 		free(one);
-		if (!part)
-			continue;
-		if (virDomainCheckpointDelete(part, 0) != 0)
+		if (part && virDomainCheckpointDelete(part, 0) != 0)
 			virDomainCheckpointDelete(part, VIR_DOMAIN_CHECKPOINT_DELETE_METADATA_ONLY);
-		virDomainCheckpointFree(part);
 	}
 }
 
@@ -130,16 +123,14 @@ void vm_checkpoints_verify(struct vm *vm, virDomainPtr dom)
 		 * failed.
 		 */
 		bool in_time = ocf_ms_late(vm->run, VERIFY_SHARE) > 0;
-		char *xml = NULL;
-		virDomainCheckpointPtr valid = NULL;
+		g_autofree char *xml = NULL;
+		g_autoptr(virDomainCheckpoint) valid = NULL;
 		if (in_time)
 			xml =
 			    virDomainCheckpointGetXMLDesc(all[i], VIR_DOMAIN_CHECKPOINT_XML_SECURE);
 		if (xml)
 			valid = virDomainCheckpointCreateXML(dom, xml, verify);
-		if (valid) {
-			virDomainCheckpointFree(valid);
-		} else if (xml && virGetLastErrorCode() == VIR_ERR_CHECKPOINT_INCONSISTENT) {
+		if (xml && !valid && virGetLastErrorCode() == VIR_ERR_CHECKPOINT_INCONSISTENT) {
 			bool deleted = delete (dom, all[i], xml);
 			vm_log_to_both(vm, "notice",
 				       "checkpoint %s of domain %s %s: the VM did not shut down in "
@@ -148,7 +139,6 @@ void vm_checkpoints_verify(struct vm *vm, virDomainPtr dom)
 				       deleted ? "is deleted"
 					       : "is not valid, but can't be deleted");
 		}
-		free(xml);
 		virDomainCheckpointFree(all[i]);
 	}
 	free(all);

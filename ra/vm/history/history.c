@@ -4,12 +4,14 @@
 #include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
+#include <glib.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "base/files/dir.h"
 #include "base/files/replace.h"
 #include "base/conf/trust.h"
 #include "vm/files/file.h"
@@ -48,27 +50,19 @@ int vm_history_files(const struct vm *vm, const char *directory, struct dirent *
 
 char *vm_history_saved(const struct vm *vm, const char *directory, const char *file)
 {
-	char path[VM_HISTORY_PATH];
+	char path[VM_HISTORY_PATH], host[VT_HOST_NAME_MAX + 1];
 	struct vt_fail doubt = {}, fail;
-	struct vm_saved *saved = calloc(1, sizeof *saved);
-	char host[VT_HOST_NAME_MAX + 1];
+	struct vm_saved saved;
 	vm_saved_host(host);
 	vm_history_path(vm, directory, file, path);
-	char *text = NULL;
-	if (saved)
-		text = vm_read_file(path, &doubt, &fail);
-	if (text)
-		vm_saved_parse(text, saved);
-	if (text && saved->intact && strcmp(saved->host, host) == 0 && doubt.code == 0) {
-		text[saved->xml_len] = '\0';
-	} else {
-		free(text);
-		text = NULL;
-	}
-	if (saved)
-		vm_saved_free(saved);
-	free(saved);
-	return text;
+	g_autofree char *text = vm_read_file(path, &doubt, &fail);
+	if (!text)
+		return NULL;
+	vm_saved_parse(text, &saved);
+	vm_saved_free(&saved); /* only its lists */
+	if (!saved.intact || strcmp(saved.host, host) != 0 || doubt.code != 0)
+		return NULL;
+	return g_strndup(text, saved.xml_len);
 }
 
 static const char *next_text(const char *text)
@@ -106,24 +100,16 @@ static int save_one(const struct vm *vm, const char *directory, int dir, const c
 	char file[NAME_MAX + 1];
 	if (snprintf(file, sizeof file, "%s" SUFFIX, name) >= (int)sizeof file)
 		return -ENAMETOOLONG;
-	struct vm_saved *saved = calloc(1, sizeof *saved);
-	if (!saved)
-		return -ENOMEM;
-	char *old = vm_history_saved(vm, directory, file), *portable = vm_portable(xml);
-	bool same = old && portable && strcmp(old, portable) == 0;
-	free(old);
-	free(portable);
-	vm_saved_host(saved->host);
-	if (same) {
-		free(saved);
+	g_autofree char *old = vm_history_saved(vm, directory, file);
+	g_autofree char *portable = vm_portable(xml);
+	if (old && strcmp(old, portable) == 0)
 		return 0;
-	}
-	char *text = vm_saved_format(xml, saved);
-	int rc = -ENOMEM;
-	if (text)
-		rc = vt_replace_file(dir, file, text, strlen(text));
-	free(text);
-	free(saved);
+	struct vm_saved saved = {};
+	vm_saved_host(saved.host);
+	g_autofree char *text = vm_saved_format(xml, &saved);
+	if (!text)
+		return -ENOMEM;
+	int rc = vt_replace_file(dir, file, text, strlen(text));
 	return rc == 0 ? 1 : rc;
 }
 
@@ -136,7 +122,7 @@ static int remove_deleted(const struct vm *vm, const char *directory, int dir, c
 	struct dirent **names;
 	int removed = 0, n = vm_history_files(vm, directory, &names);
 	for (int i = 0; i < n; i++) {
-		char *xml = NULL;
+		g_autofree char *xml = NULL;
 		if (!is_listed(texts, names[i]->d_name))
 			xml = vm_history_saved(vm, directory, names[i]->d_name);
 		if (xml && unlinkat(dir, names[i]->d_name, 0) == 0) {
@@ -144,7 +130,6 @@ static int remove_deleted(const struct vm *vm, const char *directory, int dir, c
 				    directory, names[i]->d_name);
 			removed++;
 		}
-		free(xml);
 		free(names[i]);
 	}
 	free(names);
@@ -160,10 +145,8 @@ static int save_current(const struct vm *vm, const char *directory, int dir, con
 	char path[VM_HISTORY_PATH];
 	struct vt_fail doubt = {}, fail;
 	vm_history_path(vm, directory, VM_HISTORY_CURRENT, path);
-	char *old = vm_read_file(path, &doubt, &fail);
-	bool same = old && strcmp(old, current) == 0;
-	free(old);
-	if (same)
+	g_autofree char *old = vm_read_file(path, &doubt, &fail);
+	if (old && strcmp(old, current) == 0)
 		return 0;
 	return vt_replace_file(dir, VM_HISTORY_CURRENT, current, strlen(current));
 }
@@ -173,14 +156,7 @@ static int make_directory(const struct vm *vm, const char *path)
 {
 	if (mkdir(path, 0755) != 0)
 		return errno == EEXIST ? 0 : -errno;
-	int parent = open(vm->history_dir, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-	if (parent < 0)
-		return -errno;
-	int rc = 0;
-	if (fsync(parent) < 0)
-		rc = -errno;
-	close(parent);
-	return rc;
+	return dir_flush(vm->history_dir);
 }
 
 /* Saves the objects of one kind. texts must be a complete list. */

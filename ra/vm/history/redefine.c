@@ -10,6 +10,7 @@
 
 #include "base/files/replace.h"
 #include "base/text/xml.h"
+#include "vm/files/auto.h"
 #include "vm/files/file.h"
 #include "ra/vm/history/history.h"
 
@@ -51,10 +52,10 @@ static void begin(struct redefine_batch *l, bool all)
 		l->current[0] = '\0';
 	l->count = vm_history_files(l->vm, l->kind->directory, &l->names);
 	for (int i = 0; !all && i < l->count; i++) {
-		char *xml = vm_history_saved(l->vm, l->kind->directory, l->names[i]->d_name);
+		g_autofree char *xml =
+		    vm_history_saved(l->vm, l->kind->directory, l->names[i]->d_name);
 		if (xml)
 			done_with(l, i);
-		free(xml);
 	}
 }
 
@@ -74,13 +75,12 @@ static bool is_file_of(const char *file, const char *name)
 
 static bool waits_for_parent(const struct redefine_batch *l, const char *xml)
 {
-	xmlDoc *doc = vt_xml_read(xml);
+	g_autoptr(xmlDoc) doc = vt_xml_read(xml);
 	const xmlNode *parent = vt_xml_child(doc ? xmlDocGetRootElement(doc) : NULL, "parent");
 	const char *name = vt_xml_text(vt_xml_child(parent, "name"));
 	bool waits = false;
 	for (int i = 0; i < l->count && !waits; i++)
 		waits = l->names[i] && is_file_of(l->names[i]->d_name, name);
-	xmlFreeDoc(doc);
 	return waits;
 }
 
@@ -94,7 +94,7 @@ static int redefine(const struct redefine_batch *l, const char *file, struct vt_
 	vm_history_path(l->vm, l->kind->directory, file, path);
 	guard_doing(l->vm->note, "redefining the %s %s", l->kind->one, path);
 	*why = (struct vt_fail){.code = 0};
-	char *xml = vm_read_file(path, &doubt, why);
+	g_autofree char *xml = vm_read_file(path, &doubt, why);
 	if (!xml)
 		return why->code;
 	if (doubt.code != 0)
@@ -103,7 +103,6 @@ static int redefine(const struct redefine_batch *l, const char *file, struct vt_
 		vt_fail(why, -EAGAIN, "its parent was not either");
 	else if (!l->kind->redefine(l->dom, xml, l->current && is_file_of(file, l->current)))
 		vt_fail(why, -EINVAL, "%s", virGetLastErrorMessage());
-	free(xml);
 	return why->code;
 }
 
@@ -130,7 +129,7 @@ static void redefine_all(struct redefine_batch *l)
 static void keep_unlearned(const struct redefine_batch *l, const char *file)
 {
 	char path[VM_HISTORY_PATH];
-	char *xml = vm_history_saved(l->vm, l->kind->directory, file);
+	g_autofree char *xml = vm_history_saved(l->vm, l->kind->directory, file);
 	vm_history_path(l->vm, l->kind->directory, file, path);
 	int dir = -1;
 	if (xml)
@@ -139,7 +138,6 @@ static void keep_unlearned(const struct redefine_batch *l, const char *file)
 		vt_replace_file(dir, file, xml, strlen(xml));
 		close(dir);
 	}
-	free(xml);
 }
 
 void vm_history_restore(struct vm *vm, virDomainPtr dom, bool stale)

@@ -4,14 +4,13 @@
 #include <stdlib.h>
 
 #include "ra/vm/history/history.h"
+#include "vm/files/auto.h"
 
 static bool send_one(virDomainSnapshotPtr snapshot, int fd)
 {
-	char *xml = virDomainSnapshotGetXMLDesc(snapshot, VIR_DOMAIN_SNAPSHOT_XML_SECURE);
-	bool sent =
-	    xml && vm_send_text(fd, virDomainSnapshotGetName(snapshot)) && vm_send_text(fd, xml);
-	free(xml);
-	return sent;
+	g_autofree char *xml =
+	    virDomainSnapshotGetXMLDesc(snapshot, VIR_DOMAIN_SNAPSHOT_XML_SECURE);
+	return xml && vm_send_text(fd, virDomainSnapshotGetName(snapshot)) && vm_send_text(fd, xml);
 }
 
 static bool send_all(virDomainPtr dom, int fd)
@@ -41,9 +40,7 @@ static bool redefine(virDomainPtr dom, const char *xml, bool current)
 {
 	unsigned flags = VIR_DOMAIN_SNAPSHOT_CREATE_REDEFINE |
 			 (current ? VIR_DOMAIN_SNAPSHOT_CREATE_CURRENT : 0);
-	virDomainSnapshotPtr snapshot = virDomainSnapshotCreateXML(dom, xml, flags);
-	if (snapshot)
-		virDomainSnapshotFree(snapshot);
+	g_autoptr(virDomainSnapshot) snapshot = virDomainSnapshotCreateXML(dom, xml, flags);
 	return snapshot != NULL;
 }
 

@@ -4,7 +4,6 @@
  * restart it.
  */
 #include <errno.h>
-#include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
@@ -87,11 +86,11 @@ static bool is_stop_due(const struct vm *vm)
 	struct vt_fail ignored = {};
 	bool due = false;
 	guard_doing(vm->note, "asking whether the resource %s is disabled", vm->run->instance);
-	struct pacemaker_state *crm = pacemaker_ask(ocf_ms_left(vm->run, FOLLOW_SHARE), &ignored);
+	g_autofree struct pacemaker_state *crm =
+	    pacemaker_ask(ocf_ms_left(vm->run, FOLLOW_SHARE), &ignored);
 	for (unsigned i = 0; crm && i < crm->resources; i++)
 		if (strcmp(crm->resource[i].id, vm->run->instance) == 0)
 			due = crm->resource[i].disabled && crm->resource[i].managed;
-	free(crm);
 	return due;
 }
 

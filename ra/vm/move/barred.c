@@ -2,7 +2,7 @@
 #include "ra/vm/move/barred.h"
 
 #include <errno.h>
-#include <stdlib.h>
+#include <glib.h>
 
 #include "cluster/pacemaker/ask.h"
 
@@ -11,11 +11,8 @@
 int vm_check_barred(const struct vm *vm, const char *host, struct vt_fail *fail)
 {
 	struct vm_cause cause;
-	struct pacemaker_state *crm = pacemaker_ask(ASK_MS, NULL);
-	bool barred =
-	    crm && vm_is_barred(crm, vm->unit, vm_find(crm, vm->unit, vm->domain), host, &cause);
-	free(crm);
-	if (barred)
+	g_autofree struct pacemaker_state *crm = pacemaker_ask(ASK_MS, NULL);
+	if (crm && vm_is_barred(crm, vm->unit, vm_find(crm, vm->unit, vm->domain), host, &cause))
 		return vt_fail(fail, -ECANCELED, "%s", cause.text);
 	return 0;
 }

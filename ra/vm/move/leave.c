@@ -85,8 +85,9 @@ static int check_vm(struct vm *vm, struct vm_live *live, struct vt_fail *fail)
 
 static void build_hello(const struct vm *vm, const struct vm_live *live, struct vt_kv *hello)
 {
-	char cpu[VM_CPU_TEXT], *status = vm_status_read(vm->domain);
-	char *needs = NULL;
+	char cpu[VM_CPU_TEXT];
+	g_autofree char *status = vm_status_read(vm->domain);
+	g_autofree char *needs = NULL;
 	if (status)
 		needs = vm_arrival_needs(vm->conn, status, vm->directory);
 	vm_host_cpu_model(cpu);
@@ -97,8 +98,6 @@ static void build_hello(const struct vm *vm, const struct vm_live *live, struct 
 		vt_kv_add(hello, "cpu", "%s", cpu);
 	if (needs)
 		vt_kv_add(hello, "needs", "%s", needs);
-	free(needs);
-	free(status);
 }
 
 /*

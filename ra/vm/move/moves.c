@@ -21,6 +21,7 @@
 #include "ra/vm/move/live.h"
 #include "ra/vm/params.h"
 #include "monitoring/status/sample.h"
+#include "vm/files/auto.h"
 
 /* percent of the time limit until which a move that is under way has to give way */
 #define CANCEL_SHARE 20
@@ -117,16 +118,14 @@ static long count_other_vms(void)
 static struct pacemaker_shares ask_shares(const struct vm *vm, long migrate_s)
 {
 	const char *node = getenv("OCF_RESKEY_CRM_meta_on_node");
-	char *text = NULL;
-	xmlDoc *cib = NULL;
+	g_autofree char *text = NULL;
+	g_autoptr(xmlDoc) cib = NULL;
 	if (node)
 		text = pacemaker_ask_cib(ASK_MS, NULL);
 	if (text)
 		cib = vt_xml_read(text);
 	struct pacemaker_allowance a =
 	    pacemaker_allowance_of(cib, vm->run->instance, node ? node : "");
-	xmlFreeDoc(cib);
-	free(text);
 	a.migrate_s = migrate_s ? migrate_s : a.migrate_s;
 	a.others = count_other_vms();
 	return pacemaker_share_out(&a, time(NULL));

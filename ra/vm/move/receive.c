@@ -3,6 +3,7 @@
 #include "ra/vm/move/live.h"
 
 #include <errno.h>
+#include <glib.h>
 #include <poll.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -95,16 +96,14 @@ static void note_definition(const struct vm *vm)
 static int define(struct vm *vm, struct vt_fail *fail)
 {
 	struct vt_fail doubt;
-	char *saved = vm_read_file(vm->config, &doubt, fail);
-	char *xml = NULL;
+	g_autofree char *saved = vm_read_file(vm->config, &doubt, fail);
+	g_autofree char *xml = NULL;
 	if (saved)
 		xml = vm_portable(saved); /* the file may have been saved as libvirt printed it */
-	free(saved);
 	if (xml && doubt.code != 0)
 		*fail = doubt;
 	else if (xml)
 		vm->dom = vm_define(vm, xml, fail);
-	free(xml);
 	if (!vm->dom)
 		return fail->code = -EIO;
 	note_definition(vm);

@@ -17,6 +17,7 @@
 #include "base/text/shell.h"
 #include "ra/vm/vm.h"
 #include "ra/vm/definition/choose.h"
+#include "vm/files/auto.h"
 #include "vm/files/file.h"
 #include "vm/definition/genid.h"
 #include "vm/disks/media.h"
@@ -100,18 +101,16 @@ static virDomainPtr define(struct vm *vm, virDomainPtr known, struct records *re
 			   enum ocf_code *code)
 {
 	struct vt_fail fail = {.code = 0};
-	char *xml = vm_choose_definition(vm, records, known, code);
+	g_autofree char *xml = vm_choose_definition(vm, records, known, code);
 	if (!xml)
 		return NULL;
 	enum ocf_code restored = vm_states_restore(vm, xml, records);
 	if (restored != OCF_SUCCESS) {
 		*code = restored;
-		free(xml);
 		return NULL;
 	}
 	xml = renew_genid(vm, xml);
 	virDomainPtr dom = vm_define(vm, xml, &fail);
-	free(xml);
 	if (!dom) {
 		*code = ocf_fail(OCF_ERR_GENERIC, "libvirt does not accept %s: %s", vm->config,
 				 fail.text);
@@ -163,12 +162,11 @@ static void log_empty_drive(const struct vm *vm, const struct vm_medium *medium)
  */
 static int create_changed(struct vm *vm, const char *xml, const struct vm_media *missing)
 {
-	virDomainPtr dom = virDomainCreateXML(vm->conn, xml, 0);
-	for (unsigned i = 0; dom && i < missing->count; i++)
-		log_empty_drive(vm, &missing->medium[i]);
+	g_autoptr(virDomain) dom = virDomainCreateXML(vm->conn, xml, 0);
 	if (!dom)
 		return -1;
-	virDomainFree(dom);
+	for (unsigned i = 0; i < missing->count; i++)
+		log_empty_drive(vm, &missing->medium[i]);
 	return 0;
 }
 
@@ -191,9 +189,10 @@ static bool resume_saved(struct vm *vm, virDomainPtr dom)
 static int create_fresh(struct vm *vm, virDomainPtr dom)
 {
 	struct vm_media missing = {.count = 0};
-	char *xml = virDomainGetXMLDesc(dom, VM_INACTIVE);
-	char *first = xml ? vm_installer_prepare(vm, xml) : NULL;
-	char *without = NULL, *watched = NULL;
+	g_autofree char *xml = virDomainGetXMLDesc(dom, VM_INACTIVE);
+	g_autofree char *first = xml ? vm_installer_prepare(vm, xml) : NULL;
+	g_autofree char *without = NULL;
+	g_autofree char *watched = NULL;
 	const char *changed = first;
 	if (xml) {
 		without = vm_without_media(first ? first : xml, vm_disks_here(vm), &missing);
@@ -214,10 +213,6 @@ static int create_fresh(struct vm *vm, virDomainPtr dom)
 		note_failure(vm);
 	if (rc == 0 && first)
 		vm_installer_note_begun(vm);
-	free(xml);
-	free(first);
-	free(without);
-	free(watched);
 	return rc;
 }
 

@@ -2,11 +2,11 @@
 #include "ra/vm/stop/shutdown.h"
 
 #include <errno.h>
+#include <glib.h>
 #include <libvirt/virterror.h>
 #include <poll.h>
 #include <pthread.h>
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include "vm/running/quiesce.h"
@@ -142,15 +142,13 @@ enum vm_seen vm_wake(struct vm *vm, virDomainPtr dom, int limit_ms, const char *
 {
 	pthread_t thread;
 	uint64_t end_ns = vt_boottime_in_ms(limit_ms < WAKE_MS ? limit_ms : WAKE_MS);
-	struct waking *w = calloc(1, sizeof *w);
-	if (!w)
-		return vm_state(dom, what, fail);
+	struct waking *w = g_new(struct waking, 1);
 	*w = (struct waking){.dom = dom, .asleep = vm_is_asleep(dom), .under_way = true};
 	guard_doing(vm->note, "resuming domain %s", vm->domain);
 	virDomainRef(dom);
 	if (pthread_create(&thread, NULL, resume, w) != 0) {
 		virDomainFree(dom);
-		free(w);
+		g_free(w);
 		return vm_state(dom, what, fail);
 	}
 	pthread_detach(thread);
@@ -166,7 +164,7 @@ enum vm_seen vm_wake(struct vm *vm, virDomainPtr dom, int limit_ms, const char *
 		seen = vm_state(dom, what, fail);
 	}
 	if (!w->under_way) /* else the thread needs it until the process ends */
-		free(w);
+		g_free(w);
 	return seen;
 }
 
@@ -204,11 +202,7 @@ static enum vm_seen ask_until(struct vm *vm, struct asking *a, virDomainPtr dom,
 enum vm_seen vm_shut_down(struct vm *vm, virDomainPtr dom, const struct vm_shutdown_limits *limits,
 			  const char **what, struct vt_fail *fail)
 {
-	vm->asking = calloc(1, sizeof *vm->asking);
-	if (!vm->asking) {
-		vt_fail(fail, -ENOMEM, "no memory");
-		return VM_RUNNING;
-	}
+	vm->asking = g_new0(struct asking, 1);
 	vm->asking->button.button = true;
 	return ask_until(vm, vm->asking, dom, limits, what, fail);
 }

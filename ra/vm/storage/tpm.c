@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "ra/vm/storage/tpm.h"
 
-#include <stdlib.h>
 #include <string.h>
 
 #include "base/mounts/mount.h"
+#include "vm/files/auto.h"
 #include "vm/files/tpm.h"
 #include "vm/definition/definition.h"
 
@@ -16,10 +16,8 @@ bool vm_tpm_is_libvirts(const char *xml)
 
 static bool has_libvirts(virDomainPtr dom, unsigned flags, char uuid[VIR_UUID_STRING_BUFLEN])
 {
-	char *xml = virDomainGetXMLDesc(dom, flags);
-	bool has = xml && vm_tpm_is_libvirts(xml) && virDomainGetUUIDString(dom, uuid) == 0;
-	free(xml);
-	return has;
+	g_autofree char *xml = virDomainGetXMLDesc(dom, flags);
+	return xml && vm_tpm_is_libvirts(xml) && virDomainGetUUIDString(dom, uuid) == 0;
 }
 
 bool vm_tpm_is_elsewhere(virDomainPtr dom)
@@ -74,14 +72,12 @@ void vm_tpm_keep(const struct vm *vm, virDomainPtr dom)
 {
 	if (virDomainIsPersistent(dom) != 0 || virDomainIsActive(dom) != 1)
 		return;
-	char *xml = virDomainGetXMLDesc(dom, VM_INACTIVE);
-	virDomainPtr again = NULL;
-	if (xml && vm_tpm_is_libvirts(xml))
-		again = virDomainDefineXML(vm->conn, xml);
-	free(xml);
+	g_autofree char *xml = virDomainGetXMLDesc(dom, VM_INACTIVE);
+	if (!xml || !vm_tpm_is_libvirts(xml))
+		return;
+	g_autoptr(virDomain) again = virDomainDefineXML(vm->conn, xml);
 	if (!again)
 		return;
-	virDomainFree(again);
 	ocf_log(vm->run, "notice",
 		"domain %s was undefined while it runs; it is defined again, because libvirt would "
 		"delete the state of its TPM. To give up the VM: vmtwin-config remove %s",
