@@ -8,7 +8,6 @@
 #include <unistd.h>
 
 #include "base/files/read_file.h"
-#include "base/text/base64.h"
 #include "base/version.h"
 #include "crm-config/site/setup/setup.h"
 #include "protocol/system/nodes.h"
@@ -17,6 +16,7 @@
 #define QNETD_PORT 5403
 #define VOTE_MS 120000
 #define RESTART_MS 30000
+#define REQUEST_MAX (VT_CONF_FILE_MAX / 2) /* bytes; their base64 must fit into ssh's input */
 #define CERTUTIL "/usr/sbin/corosync-qdevice-net-certutil"
 #define DEVICE_TOOL "/usr/sbin/corosync-qdevice-tool"
 /* Without it, an impostor that offers no TLS can give the vote. Debian 12's pcs lacks the option.
@@ -112,15 +112,11 @@ static int have_signed(struct setup *s)
 		 "; exec 9>vmtwin.lock; flock 9; base64 -d >vmtwin.crq; corosync-qnetd-certutil -s "
 		 "-c vmtwin.crq -n %s >&2; rm vmtwin.crq; cat cluster-%s.crt",
 		 s->cluster, s->cluster);
-	char text[sizeof s->output] = "";
-	FILE *in = fopen(request, "re"), *out = fmemopen(text, sizeof text - 1, "w");
-	bool encoded = in && out && vt_base64_encode(in, out);
-	if (in)
-		fclose(in);
-	if (out)
-		fclose(out);
-	if (!encoded)
+	g_autofree char *bytes = NULL;
+	size_t length;
+	if (!g_file_get_contents(request, &bytes, &length, NULL) || length > REQUEST_MAX)
 		return setup_fail(s, "cannot read %s; run this again", request);
+	g_autofree char *text = g_base64_encode((const guchar *)bytes, length);
 	return setup_ssh(s, machine(s), line, text, certificate);
 }
 
