@@ -4,7 +4,6 @@
 #include <ctype.h>
 #include <errno.h>
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
 #include <unistd.h>
@@ -27,6 +26,7 @@
 #include "crm-config/plan/cib/owned.h"
 #include "crm-config/plan/cib/read.h"
 #include "crm-config/plan/cib/selection.h"
+#include "vm/files/auto.h"
 
 struct apply {
 	struct config_apply *job;
@@ -182,7 +182,7 @@ static int merge(struct apply *a, struct vt_fail *fail)
 	for (unsigned i = 0; i < a->m.units; i++)
 		a->wanted.there[i] = config_resource_of_id(config_section(a->before, "resources"),
 							   a->m.unit[i].conf.name);
-	xmlDoc *wanted = config_cib_build(&a->m, &a->wanted);
+	g_autoptr(xmlDoc) wanted = config_cib_build(&a->m, &a->wanted);
 	for (unsigned i = 0; wanted && a->job->stays_off && i < a->m.units; i++)
 		if (a->wanted.unit[i] && !a->wanted.there[i])
 			element_pair(config_resource_of_id(config_section(wanted, "resources"),
@@ -211,7 +211,6 @@ static int merge(struct apply *a, struct vt_fail *fail)
 		config_print_rule_conflicts(a->job->errors, a->after, wanted);
 	}
 	config_owned_free(&owned);
-	xmlFreeDoc(wanted);
 	return rc;
 }
 
@@ -242,7 +241,7 @@ static int write_pair(void *ctx, [[maybe_unused]] unsigned line, const char *key
 		      struct vt_fail *)
 {
 	if (strcmp(key, "store") != 0)
-		fprintf(ctx, "%s=%s\n", key, value);
+		g_string_append_printf(ctx, "%s=%s\n", key, value);
 	return 0;
 }
 
@@ -253,8 +252,6 @@ static int inspect_unit_file(struct apply *a, const char *unit, struct config_ap
 			     struct vt_fail *fail)
 {
 	char hash[VT_HASH_MAX];
-	char *pairs = NULL;
-	size_t size;
 	struct stat st;
 	*file = (struct config_applied){};
 	gethostname(file->host, sizeof file->host - 1);
@@ -265,18 +262,13 @@ static int inspect_unit_file(struct apply *a, const char *unit, struct config_ap
 	int rc = vt_read_file(path, a->text, sizeof a->text, fail);
 	if (rc != 0)
 		return rc;
-	FILE *out = open_memstream(&pairs, &size);
-	if (!out)
-		return vt_fail(fail, -ENOMEM, "out of memory");
-	rc = vt_unitconf_pairs(a->text, path, write_pair, out, fail);
-	if (fclose(out) != 0 && rc == 0)
-		rc = vt_fail(fail, -ENOMEM, "out of memory");
-	if (rc == 0) {
-		vt_digest_text(pairs, hash);
-		snprintf(file->hash, sizeof file->hash, "%.8s", hash);
-	}
-	free(pairs);
-	return rc;
+	g_autoptr(GString) pairs = g_string_new("");
+	rc = vt_unitconf_pairs(a->text, path, write_pair, pairs, fail);
+	if (rc != 0)
+		return rc;
+	vt_digest_text(pairs->str, hash);
+	snprintf(file->hash, sizeof file->hash, "%.8s", hash);
+	return 0;
 }
 
 /*
@@ -367,11 +359,10 @@ static int try_plan(const struct apply *a, struct vt_fail *fail)
 	show_plan(a->job->out, a->job->plan);
 	if (!find_stopped(a, NULL))
 		return 0;
-	struct forecast *present = forecast_of(a->before, fail);
+	g_autofree struct forecast *present = forecast_of(a->before, fail);
 	if (!present)
 		return -EIO;
 	const char *vm = find_stopped(a, present);
-	free(present);
 	if (!vm)
 		return 0;
 	return vt_fail(fail, -EPERM,
@@ -446,13 +437,9 @@ static int read_all(struct apply *a, struct vt_fail *fail)
 
 enum exit_code config_apply(struct config_apply *job, struct vt_fail *fail)
 {
-	struct apply *a = calloc(1, sizeof *a);
+	g_autofree struct apply *a = g_new0(struct apply, 1);
 	job->changed = false;
 	job->plan = NULL;
-	if (!a) {
-		vt_fail(fail, -ENOMEM, "out of memory");
-		return EX_BAD_INPUT;
-	}
 	a->job = job;
 	enum exit_code code = EX_BAD_INPUT;
 	if (read_all(a, fail) >= 0)
@@ -460,6 +447,5 @@ enum exit_code config_apply(struct config_apply *job, struct vt_fail *fail)
 	fflush(job->out);
 	xmlFreeDoc(a->after);
 	xmlFreeDoc(a->before);
-	free(a);
 	return code;
 }

@@ -2,8 +2,8 @@
 #include "crm-config/site/change/files.h"
 
 #include <errno.h>
+#include <glib.h>
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include "base/files/dir.h"
@@ -11,12 +11,8 @@
 
 static int read_corosync(struct config_files *in, struct vt_fail *fail)
 {
-	char *text = malloc(CONFIG_CIB_BYTES_MAX);
-	int rc;
-	if (text)
-		rc = vt_read_file(in->corosync_path, text, CONFIG_CIB_BYTES_MAX, fail);
-	else
-		rc = vt_fail(fail, -ENOMEM, "out of memory");
+	g_autofree char *text = g_malloc(CONFIG_CIB_BYTES_MAX);
+	int rc = vt_read_file(in->corosync_path, text, CONFIG_CIB_BYTES_MAX, fail);
 	if (rc == -ENOENT)
 		vt_fail(fail, rc,
 			"%s does not exist; give corosync's file with --corosync-conf FILE",
@@ -25,7 +21,6 @@ static int read_corosync(struct config_files *in, struct vt_fail *fail)
 		rc = config_corosync_parse(&in->corosync, text, in->corosync_path, fail);
 	if (rc < 0)
 		memset(&in->corosync, 0, sizeof in->corosync);
-	free(text);
 	return rc;
 }
 

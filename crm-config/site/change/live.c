@@ -1,13 +1,12 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "crm-config/site/change/live.h"
 
-#include <stdlib.h>
-
 #include "crm-config/plan/cib/cib.h"
 #include "crm-config/plan/cib/normal.h"
 #include "crm-config/plan/cib/nvset.h"
 #include "cluster/pacemaker/ask.h"
 #include "cluster/pacemaker/patch.h"
+#include "vm/files/auto.h"
 
 #define SCHEMA "pacemaker-"
 #define SCHEMA_MAJOR 3 /* the first that has Promoted as a role */
@@ -16,14 +15,12 @@
 xmlDoc *config_live_read(struct vt_fail *fail)
 {
 	struct vt_fail why = {};
-	char *text = pacemaker_ask_cib(PACEMAKER_JOB_TIMEOUT_MS, &why);
+	g_autofree char *text = pacemaker_ask_cib(PACEMAKER_JOB_TIMEOUT_MS, &why);
 	if (!text) {
 		vt_fail(fail, why.code, "the cluster's configuration can't be read: %s", why.text);
 		return NULL;
 	}
-	xmlDoc *doc = config_tree_parse(text, "the output of cibadmin", fail);
-	free(text);
-	return doc;
+	return config_tree_parse(text, "the output of cibadmin", fail);
 }
 
 int config_live_check_schema(const xmlDoc *doc, struct vt_fail *fail)
@@ -66,13 +63,10 @@ static bool assume_healthy_hosts(xmlDoc *doc)
 					       {"crmd", "online"},
 					       {"join", "member"},
 					       {"expected", "member"}};
-	xmlNode *root = xmlDocGetRootElement(doc), *status = vt_xml_child(root, "status");
+	xmlNode *root = xmlDocGetRootElement(doc);
 	const xmlNode *nodes = config_section(doc, "nodes");
-	if (status) {
-		xmlUnlinkNode(status);
-		xmlFreeNode(status);
-	}
-	status = xmlNewChild(root, NULL, (const xmlChar *)"status", NULL);
+	vt_xml_drop(vt_xml_child(root, "status"));
+	xmlNode *status = xmlNewChild(root, NULL, (const xmlChar *)"status", NULL);
 	bool ok = status && xmlSetProp(root, (const xmlChar *)"have-quorum", (const xmlChar *)"1");
 	for (const xmlNode *n = nodes ? nodes->children : NULL; n && ok; n = n->next) {
 		if (!vt_xml_is(n, "node") || strcmp(vt_xml_attr(n, "type"), "remote") == 0)
@@ -137,13 +131,10 @@ static bool add_newer_names(xmlDoc *doc)
 
 int config_live_verify(const xmlDoc *doc, FILE *remarks, struct vt_fail *fail)
 {
-	xmlDoc *alone = xmlCopyDoc((xmlDoc *)doc, 1);
-	int rc;
-	if (alone && assume_healthy_hosts(alone) && add_newer_names(alone))
-		rc = pacemaker_verify(alone, remarks, fail);
-	else
-		rc = vt_fail(fail, -ENOMEM, "out of memory");
-	xmlFreeDoc(alone);
+	g_autoptr(xmlDoc) alone = xmlCopyDoc((xmlDoc *)doc, 1);
+	if (!alone || !assume_healthy_hosts(alone) || !add_newer_names(alone))
+		return vt_fail(fail, -ENOMEM, "out of memory");
+	int rc = pacemaker_verify(alone, remarks, fail);
 	if (rc != PACEMAKER_REFUSED)
 		return rc;
 	return vt_fail(fail, -EINVAL,
@@ -169,12 +160,10 @@ static bool same_configuration(const xmlDoc *a, const xmlDoc *b)
 /* Checks that the live configuration still equals `before`. */
 static int still(const xmlDoc *before, struct vt_fail *fail)
 {
-	xmlDoc *now = config_live_read(fail);
+	g_autoptr(xmlDoc) now = config_live_read(fail);
 	if (!now)
 		return -EIO;
-	bool same = same_configuration(before, now);
-	xmlFreeDoc(now);
-	if (!same)
+	if (!same_configuration(before, now))
 		return vt_fail(fail, -EAGAIN,
 			       "somebody else has changed the cluster's configuration in the "
 			       "meantime; run this command again");
@@ -184,14 +173,13 @@ static int still(const xmlDoc *before, struct vt_fail *fail)
 /* Checks that the live configuration now has the same normal form as `after`. */
 static int is_in_force(const xmlDoc *after, struct vt_fail *fail)
 {
-	xmlDoc *now = config_live_read(fail);
+	g_autoptr(xmlDoc) now = config_live_read(fail);
 	if (!now)
 		return -EIO;
 	struct config_lines want = config_normal(after), has = config_normal(now);
 	bool same = config_lines_same(&want, &has);
 	config_lines_free(&want);
 	config_lines_free(&has);
-	xmlFreeDoc(now);
 	if (!same)
 		return vt_fail(fail, -EIO,
 			       "the cluster's configuration is now different from what was "
@@ -218,13 +206,12 @@ static int send_patch(const xmlDoc *patch, bool *changed, struct vt_fail *fail)
 int config_live_change(const xmlDoc *before, const xmlDoc *after, bool *changed,
 		       struct vt_fail *fail)
 {
-	xmlDoc *patch = pacemaker_make_patch(before, after, fail);
+	g_autoptr(xmlDoc) patch = pacemaker_make_patch(before, after, fail);
 	if (!patch)
 		return -EIO;
 	int rc = still(before, fail);
 	if (rc == 0)
 		rc = send_patch(patch, changed, fail);
-	xmlFreeDoc(patch);
 	if (rc != 0)
 		return rc;
 	return is_in_force(after, fail);

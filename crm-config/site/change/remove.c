@@ -12,6 +12,7 @@
 #include "cluster/pacemaker/ask.h"
 #include "cluster/pacemaker/change.h"
 #include "cluster/pacemaker/forecast.h"
+#include "vm/files/auto.h"
 
 #define STOP_LIMIT_S 600 /* a guest may take its time */
 #define QUICK_MS 2000
@@ -52,14 +53,11 @@ static int refresh_state(struct removal *r, struct vt_fail *fail)
 static bool has_nothing_to_do(void)
 {
 	struct vt_fail ignored = {};
-	struct forecast *plan = NULL;
-	xmlDoc *cib = config_live_read(&ignored);
-	if (cib)
-		plan = forecast_of(cib, &ignored);
-	bool is_idle = plan && plan->actions == 0;
-	free(plan);
-	xmlFreeDoc(cib);
-	return is_idle;
+	g_autoptr(xmlDoc) cib = config_live_read(&ignored);
+	if (!cib)
+		return false;
+	g_autofree struct forecast *plan = forecast_of(cib, &ignored);
+	return plan && plan->actions == 0;
 }
 
 /* Most stops end long before Pacemaker's own wait would look for the first time. */
@@ -216,15 +214,14 @@ static int try_without(const struct removal *r, struct vt_fail *why)
 			       "id-ref; see crm_verify's output above): remove that first");
 	if (rc != 0)
 		return -EIO;
-	struct forecast *plan = forecast_of(r->after, why);
+	g_autofree struct forecast *plan = forecast_of(r->after, why);
 	if (!plan)
 		return -EIO;
 	if (forecast_has(plan, FORECAST_FENCE, NULL))
-		rc = vt_fail(why, -EBUSY,
-			     "a host is waiting for its fencing, and it is unknown what runs there "
-			     "(pcs status): make sure that it is fenced first");
-	free(plan);
-	return rc;
+		return vt_fail(why, -EBUSY,
+			       "a host is waiting for its fencing, and it is unknown what runs "
+			       "there (pcs status): make sure that it is fenced first");
+	return 0;
 }
 
 static enum exit_code prepare(struct removal *r, struct vt_fail *fail)

@@ -3,6 +3,7 @@
 #include "crm-config/site/config/backups.h"
 
 #include <errno.h>
+#include <glib.h>
 #include <poll.h>
 #include <stdlib.h>
 #include <string.h>
@@ -35,22 +36,21 @@ static char *probe_on(const char *peer, int timeout_ms)
 			   .text = "backup\n--probe",
 			   .timeout_ms = timeout_ms,
 			   .group = &group};
-	char *output = NULL;
+	g_autofree char *output = NULL;
 	bool runs = errand_ask(&e, &output, &fail) == 0, complete = false;
 	e.what = "follow";
 	e.text = VT_WORD("%llu 0", runs ? strtoull(output, NULL, 10) : 0);
 	for (uint64_t end_ns = vt_boottime_in_ms(2000L * BACKUP_PROBE_S);
 	     runs && !complete && vt_boottime_ns() < end_ns;) {
 		poll(NULL, 0, FOLLOW_MS);
-		free(output);
+		g_clear_pointer(&output, g_free);
 		runs = errand_ask(&e, &output, &fail) == ERRAND_GOES_ON;
 		complete = runs && strchr(output, '\n') != strrchr(output, '\n');
 	}
 	errand_group_leave(&group);
-	if (complete)
-		return output;
-	free(output);
-	return NULL;
+	if (!complete)
+		return NULL;
+	return g_steal_pointer(&output);
 }
 
 static void report_probe(const char *host, const char *problem, struct findings *out)
@@ -82,8 +82,8 @@ void config_check_backups(const struct config_facts *f, const struct host_invent
 	if (f->units == 0 || vt_unitconf_slot(f->unit, own->host) < 0)
 		return;
 	const char *peer = vt_unitconf_peer(f->unit, own->host);
-	char *output = probe_on(peer, configured ? ANSWER_MS : UNCONFIGURED_ANSWER_MS),
-	     *rest = output;
+	g_autofree char *output = probe_on(peer, configured ? ANSWER_MS : UNCONFIGURED_ANSWER_MS);
+	char *rest = output;
 	const char *digest = strsep(&rest, "\n"), *problem = strsep(&rest, "\n");
 	if (!output && configured)
 		report_probe(peer,
@@ -94,5 +94,4 @@ void config_check_backups(const struct config_facts *f, const struct host_invent
 		host_compare_backups(own->backup_conf, digest, peer, out);
 	if (output && strcmp(digest, HOST_NO_BACKUP) != 0)
 		report_probe(peer, problem, out);
-	free(output);
 }

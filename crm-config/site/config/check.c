@@ -4,8 +4,8 @@
  * prints the findings.
  */
 #include <errno.h>
+#include <glib.h>
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
 #include <unistd.h>
@@ -77,15 +77,13 @@ static const char help[] =
 static int read_live_cib(struct input *in, struct vt_fail *fail)
 {
 	struct vt_fail why = {};
-	char *text = pacemaker_ask_cib(PACEMAKER_JOB_TIMEOUT_MS, &why);
+	g_autofree char *text = pacemaker_ask_cib(PACEMAKER_JOB_TIMEOUT_MS, &why);
 	if (!text)
 		return vt_fail(fail, why.code,
 			       "the live CIB can't be read: %s; or use a CIB that was saved to "
 			       "a file: --cib FILE",
 			       why.text);
-	int rc = config_cib_parse(&in->cib, text, "the live CIB", fail);
-	free(text);
-	return rc;
+	return config_cib_parse(&in->cib, text, "the live CIB", fail);
 }
 
 static int read_cib(struct input *in, struct vt_fail *fail)
@@ -299,9 +297,7 @@ static enum exit_code run_options(const struct vt_call *call, struct input *in)
 
 static enum exit_code run_check(const struct vt_call *call)
 {
-	struct input *in = calloc(1, sizeof *in);
-	if (!in)
-		return vt_error(EX_BAD_INPUT, "out of memory");
+	struct input *in = g_new0(struct input, 1);
 	in->files.corosync_path = vt_value(call, "corosync-conf", VT_COROSYNC_CONF);
 	in->cib_path = vt_value(call, "cib", NULL);
 	in->files.host_path = vt_value(call, "host-conf", VT_HOST_CONF);
@@ -317,7 +313,7 @@ static enum exit_code run_check(const struct vt_call *call)
 	in->files.site_path =
 	    config_site_path(vt_value(call, "site-conf", NULL), in->files.unit_dir);
 	enum exit_code code = run_options(call, in);
-	free(in);
+	g_free(in);
 	return code;
 }
 

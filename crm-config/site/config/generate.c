@@ -5,7 +5,6 @@
  */
 #include <errno.h>
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include "base/text/nearest.h"
@@ -14,6 +13,7 @@
 #include "crm-config/site/config/cmd.h"
 #include "crm-config/plan/emit/emit.h"
 #include "crm-config/plan/cib/selection.h"
+#include "vm/files/auto.h"
 
 /* clang-format off */
 static const char help[] =
@@ -100,13 +100,11 @@ static enum exit_code print_cluster(const struct request *q, const struct config
 	struct vt_fail fail = {};
 	if (wanted->site && config_model_check_fencing(m, &fail) < 0)
 		return vt_error(EX_FAILED, "%s", fail.text);
-	xmlDoc *doc = config_cib_build(m, wanted);
+	g_autoptr(xmlDoc) doc = config_cib_build(m, wanted);
 	if (!doc)
 		return vt_error(EX_BAD_INPUT, "out of memory");
-	if (strcmp(q->format, "crm") == 0 && config_crm_check_values(doc, &fail) < 0) {
-		xmlFreeDoc(doc);
+	if (strcmp(q->format, "crm") == 0 && config_crm_check_values(doc, &fail) < 0)
 		return vt_error(EX_FAILED, "%s", fail.text);
-	}
 	print_ping_mistakes(m, wanted);
 	if (strcmp(q->format, "pcs") == 0)
 		config_emit_pcs(stdout, doc);
@@ -114,7 +112,6 @@ static enum exit_code print_cluster(const struct request *q, const struct config
 		config_emit_crm(stdout, doc);
 	else
 		config_emit_cib(stdout, doc);
-	xmlFreeDoc(doc);
 	return EX_DONE;
 }
 
@@ -163,15 +160,12 @@ static enum exit_code generate(const struct request *q, int count, char **names)
 {
 	struct vt_fail fail = {};
 	struct config_wanted wanted;
-	struct config_model *m = malloc(sizeof *m);
+	g_autofree struct config_model *m = g_new(struct config_model, 1);
 	enum exit_code code = EX_BAD_INPUT;
-	if (!m)
-		return vt_error(EX_BAD_INPUT, "out of memory");
 	if (config_select(m, &wanted, q->site_conf, q->unit_dir, count, names, &fail) < 0)
 		vt_error(EX_BAD_INPUT, "%s", fail.text);
 	else
 		code = print(q, m, &wanted);
-	free(m);
 	if (fflush(stdout) != 0 || ferror(stdout))
 		return vt_error(EX_BAD_INPUT, "the output can't be written: %s", strerror(errno));
 	return code;

@@ -2,6 +2,7 @@
 /* vmtwin-config import: reads a SafeKit module's files, and writes the unit's. */
 #include <errno.h>
 #include <fcntl.h>
+#include <glib.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -146,14 +147,12 @@ static void free_job(struct job *j)
 	safekit_free(&j->module);
 	safekit_free(&j->cluster);
 	safekit_result_free(&j->result);
-	free(j);
+	g_free(j);
 }
 
 static enum exit_code run_import(const struct vt_call *call)
 {
-	struct job *j = calloc(1, sizeof *j);
-	if (!j)
-		return vt_error(EX_BAD_INPUT, "out of memory");
+	struct job *j = g_new0(struct job, 1);
 	j->want.hosts = vt_value(call, "hosts", NULL);
 	j->want.unit = vt_value(call, "unit", NULL);
 	j->want.port = vt_value(call, "port", NULL);

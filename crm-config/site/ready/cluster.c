@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "crm-config/site/ready/cluster.h"
 
+#include <glib.h>
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include "base/ready/versions.h"
@@ -22,9 +22,7 @@ static bool is_online(const struct pacemaker_state *v, const char *host)
 /* Records the errors that the cluster check finds in fencing, devices and quorum. */
 static void check_configuration(const struct ready_cluster *c, struct vt_ready *out)
 {
-	struct findings *found = calloc(1, sizeof *found);
-	if (!found)
-		return;
+	g_autofree struct findings *found = g_new0(struct findings, 1);
 	config_check_fencing(c->facts, found);
 	config_check_devices(c->facts, found);
 	config_check_quorum(c->facts, found);
@@ -33,7 +31,6 @@ static void check_configuration(const struct ready_cluster *c, struct vt_ready *
 			vt_ready_note(out, VT_READY_NO, VT_READY_CLUSTER,
 				      f->command[0] ? f->command : "vmtwin check", "%.*s",
 				      f->fault_len, f->text);
-	free(found);
 }
 
 /* Returns the failure for which the device is stopped, or NULL if it runs or is about to. */

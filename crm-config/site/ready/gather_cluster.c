@@ -22,6 +22,7 @@
 #include "cluster/pacemaker/forecast.h"
 #include "cluster/pacemaker/allowance.h"
 #include "cluster/pacemaker/ask.h"
+#include "vm/files/auto.h"
 
 #define ANSWER_MS 5000
 #define CONF_MAX (256u << 10)
@@ -81,10 +82,9 @@ static void take_configs(const xmlNode *parent, struct ready_site *site)
 
 static void find_resources(const struct work *w, struct ready_site *site)
 {
-	xmlDoc *doc = vt_xml_read(w->cib_text);
+	g_autoptr(xmlDoc) doc = vt_xml_read(w->cib_text);
 	const xmlNode *root = doc ? xmlDocGetRootElement(doc) : NULL;
 	take_configs(vt_xml_child(vt_xml_child(root, "configuration"), "resources"), site);
-	xmlFreeDoc(doc);
 	for (unsigned i = 0; i < site->units; i++) {
 		const struct pacemaker_resource *vm =
 		    vm_find(w->now, site->unit[i].name, site->unit[i].domain);
@@ -173,14 +173,13 @@ static const struct pacemaker_state *without_peer(struct ready_site *site, const
 	if (signature == site->then_signature && !strstr(w->cib_text, "<date_expression"))
 		return &site->then;
 	site->then_signature = 0;
-	struct forecast *plan =
+	g_autofree struct forecast *plan =
 	    forecast_make(w->cib_text, w->now,
 			  &(struct forecast_event){.host = site->self, .failed = peer}, NULL);
 	if (!plan)
 		return NULL;
 	site->then = plan->then;
 	site->then_signature = signature;
-	free(plan);
 	return &site->then;
 }
 
@@ -231,11 +230,7 @@ static bool judge_pair(struct ready_site *site, const struct work *w, unsigned f
 static bool judge(struct ready_site *site, struct vt_ready *out, bool *explained,
 		  struct vt_fail *fail)
 {
-	struct work *w = calloc(1, sizeof *w);
-	if (!w) {
-		vt_fail(fail, -ENOMEM, "there is no memory");
-		return false;
-	}
+	g_autofree struct work *w = g_new0(struct work, 1);
 	int rc = find_out(site, w, fail);
 	if (rc == 0)
 		find_resources(w, site);
@@ -244,7 +239,6 @@ static bool judge(struct ready_site *site, struct vt_ready *out, bool *explained
 			*explained &= judge_pair(site, w, i, out);
 	free(w->now);
 	free(w->cib_text);
-	free(w);
 	return rc == 0;
 }
 

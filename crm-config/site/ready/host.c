@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Readiness of the host: the check of each unit's domain. */
 #include <errno.h>
+#include <glib.h>
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include "crm-config/site/host/parts.h"
@@ -56,10 +56,8 @@ static void judge(struct ready_site *site, struct work *w, struct host_libvirt *
 bool ready_judge_host(struct ready_site *site, struct vt_ready *out, struct vt_fail *fail)
 {
 	char problem[200] = "there is no memory";
-	struct work *w = calloc(1, sizeof *w);
-	struct host_libvirt *libvirt = NULL;
-	if (w)
-		libvirt = host_libvirt_open(problem, sizeof problem);
+	struct work *w = g_new0(struct work, 1);
+	struct host_libvirt *libvirt = host_libvirt_open(problem, sizeof problem);
 	if (libvirt && !problem[0])
 		judge(site, w, libvirt, out);
 	/* The answers of a connection that has broken in the meantime are worthless. */
@@ -69,6 +67,6 @@ bool ready_judge_host(struct ready_site *site, struct vt_ready *out, struct vt_f
 			problem[0] ? problem : "it has ended");
 	if (libvirt)
 		host_libvirt_close(libvirt);
-	free(w);
+	g_free(w);
 	return done;
 }

@@ -4,8 +4,8 @@
  * here are not checked.
  */
 #include <errno.h>
+#include <glib.h>
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
 #include <time.h>
@@ -40,7 +40,8 @@ struct work {
  */
 static void print_twin(struct host_libvirt *libvirt, struct work *w)
 {
-	char *persistent, *live;
+	g_autofree char *persistent = NULL;
+	g_autofree char *live = NULL;
 	host_libvirt_domain(libvirt, w->unit.domain, &w->domain, &persistent, &live);
 	DEF_AUTO struct def_vm twin = def_read(persistent);
 	char image[VT_PATH_MAX] = "";
@@ -66,8 +67,6 @@ static void print_twin(struct host_libvirt *libvirt, struct work *w)
 	w->domain.autostart = TRISTATE_UNKNOWN; /* adopt switches it off */
 	w->untried = w->domain.running;
 	w->domain.running = false;
-	free(persistent);
-	free(live);
 }
 
 /* A shared or read-only disk stays outside of the unit, so each host needs it. */
@@ -194,18 +193,15 @@ static int judge(struct work *w)
 int ready_print_lacks(const char *host, const char *unit, const char *file, const char *definition)
 {
 	struct vt_fail fail = {.text = "a file is missing, or there is no memory"};
-	struct work *w = calloc(1, sizeof *w);
-	bool known = w && vt_read_file(file, w->text, sizeof w->text, &fail) == 0 &&
+	g_autofree struct work *w = g_new0(struct work, 1);
+	bool known = vt_read_file(file, w->text, sizeof w->text, &fail) == 0 &&
 		     vt_unitconf_parse(&w->unit, unit, w->text, file, &fail) == 0 &&
 		     vt_read_file(definition, w->text, sizeof w->text, &fail) == 0 &&
 		     gather(w, &fail) == 0;
 	if (!known) {
 		puts(fail.text);
-		free(w);
 		return 1;
 	}
 	snprintf(w->host.own.host, sizeof w->host.own.host, "%s", host);
-	int code = judge(w);
-	free(w);
-	return code;
+	return judge(w);
 }

@@ -10,6 +10,7 @@
  */
 #include <errno.h>
 #include <fcntl.h>
+#include <glib.h>
 #include <ifaddrs.h>
 #include <net/if.h>
 #include <poll.h>
@@ -214,9 +215,7 @@ static void renumber(struct judge *j, const struct ready_site *old)
 /* A unit keeps running while its file has a typing error. The last good version counts then. */
 static void read_units(struct judge *j, char **names, int count)
 {
-	struct ready_site *site = j->site, *old = malloc(sizeof *old);
-	if (!old)
-		exit(1);
+	struct ready_site *site = j->site, *old = g_new(struct ready_site, 1);
 	memcpy(old->unit, site->unit, site->units * sizeof *site->unit);
 	memcpy(old->resource, site->resource, site->units * sizeof *site->resource);
 	old->units = site->units;
@@ -233,7 +232,7 @@ static void read_units(struct judge *j, char **names, int count)
 		if (find_unit(site, old->unit[i].name) < 0)
 			report_missing_file(j, old->unit[i].name);
 	renumber(j, old);
-	free(old);
+	g_free(old);
 	note_change(j, false);
 }
 

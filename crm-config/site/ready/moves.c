@@ -4,7 +4,6 @@
 #include <assert.h>
 #include <errno.h>
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 #include <sys/param.h>
 
@@ -16,6 +15,7 @@
 #include "base/version.h"
 #include "crm-config/site/host/parts.h"
 #include "vm/disks/volume.h"
+#include "vm/files/auto.h"
 #include "vm/running/arrival.h"
 #include "vm/running/dirty_layer.h"
 #include "vm/running/live.h"
@@ -45,7 +45,7 @@ static bool find_answer(struct round *r, unsigned unit, const struct errand *err
 {
 	struct ready_answer *answer = &r->site->answer[unit];
 	struct vt_fail ignored;
-	char *output = NULL;
+	g_autofree char *output = NULL;
 	for (unsigned i = 0; i < r->site->units; i++)
 		if (r->fresh[i] && r->site->answer[i].needs == needs) {
 			*answer = r->site->answer[i];
@@ -58,7 +58,6 @@ static bool find_answer(struct round *r, unsigned unit, const struct errand *err
 		answer->needs = needs;
 		vt_text_line(answer->obstacle, sizeof answer->obstacle, output);
 	}
-	free(output);
 	return code == 0;
 }
 
@@ -67,7 +66,7 @@ static void ask_peer(struct round *r, unsigned unit, const char *status)
 {
 	const struct vt_unitconf *u = &r->site->unit[unit];
 	const struct ready_answer *answer = &r->site->answer[unit];
-	char *needs = vm_arrival_needs(r->conn, status, u->directory);
+	g_autofree char *needs = vm_arrival_needs(r->conn, status, u->directory);
 	const struct errand errand = {.host = vt_unitconf_peer(u, r->site->self),
 				      .what = "arrival",
 				      .unit = u->name,
@@ -81,7 +80,6 @@ static void ask_peer(struct round *r, unsigned unit, const char *status)
 	r->fresh[unit] = find_answer(r, unit, &errand, hash);
 	if (answer->needs == hash)
 		memcpy(r->out[unit].live.obstacle, answer->obstacle, sizeof answer->obstacle);
-	free(needs);
 }
 
 static const char *own_obstacle(const struct ready_resource *r, const struct vm_live *live)
@@ -155,7 +153,7 @@ static long expected_rate(virDomainPtr dom, const char *own_address)
 
 static void estimate(const struct round *r, unsigned unit, const struct vt_kv *worker)
 {
-	virDomainPtr dom = virDomainLookupByName(r->conn, r->site->unit[unit].domain);
+	g_autoptr(virDomain) dom = virDomainLookupByName(r->conn, r->site->unit[unit].domain);
 	if (!dom)
 		return;
 	r->out[unit].live.time = (struct vt_move_time){
@@ -164,7 +162,6 @@ static void estimate(const struct round *r, unsigned unit, const struct vt_kv *w
 	    .cluster_s = r->site->resource[unit].move_s,
 	    .shutdown_s = r->site->resource[unit].shutdown_s,
 	};
-	virDomainFree(dom);
 }
 
 /* ---- both ------------------------------------------------------------------------------------ */
@@ -182,7 +179,7 @@ static void judge(struct round *r, unsigned unit)
 	struct vm_live live;
 	struct vt_kv worker;
 	struct vt_fail fail = {.code = 0};
-	char *status = vm_status_read(r->site->unit[unit].domain);
+	g_autofree char *status = vm_status_read(r->site->unit[unit].domain);
 	bool runs = vm_live_judge(status, r->conn, &live);
 	const char *obstacle = own_obstacle(&r->site->resource[unit], &live);
 	static_assert(sizeof out->cpu >= VM_CPU_TEXT, "it has room");
@@ -200,7 +197,6 @@ static void judge(struct round *r, unsigned unit)
 		estimate(r, unit, &worker);
 		ask_peer(r, unit, status);
 	}
-	free(status);
 }
 
 void ready_judge_moves(struct ready_site *site, virConnectPtr conn, struct vt_ready *out)

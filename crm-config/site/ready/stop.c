@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "crm-config/site/ready/stop.h"
 
+#include <glib.h>
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include "base/files/dir.h"
@@ -88,14 +88,13 @@ static void inspect_backup(struct work *w)
 static int try_beside(struct work *w)
 {
 	struct trial_result result = {.outcome = TRIAL_UNSURE};
-	char *next, *live;
+	g_autofree char *next = NULL;
+	g_autofree char *live = NULL;
 	host_libvirt_domain(w->libvirt, w->unit.domain, &w->domain, &next, &live);
 	strcpy(w->unit.store, NO_STORE);
 	if (next && live && !w->unit.drbd && trial_is_allowed(VT_HOST_CONF) &&
 	    trial_lock(TURN_MS) >= 0)
 		trial_start(&w->unit, next, &result);
-	free(next);
-	free(live);
 	if (result.outcome == TRIAL_FAILED)
 		return refuse(VT_WORD("a trial start has failed: %s; correct that on the host, or "
 				      "in the definition (`%s`)",

@@ -11,6 +11,7 @@
 #include "base/text/xml.h"
 #include "crm-config/site/host/mains.h"
 #include "crm-config/site/setup/setup.h"
+#include "vm/files/auto.h"
 
 #define TRY_DIR VT_BMC_DIR ".try"
 #define SLOW_MS 4500 /* two calls must fit into the time of level 1, or "off" is never sent */
@@ -100,8 +101,8 @@ static int set_given(struct setup *s, struct config_power *p)
 
 static int put_line(struct setup *s, const char *host, const struct config_power *p)
 {
-	char key[VT_UNITFILE_KEY_MAX], line[2 * sizeof *p];
-	size_t len = (size_t)snprintf(line, sizeof line, "%s", p->agent);
+	char key[VT_UNITFILE_KEY_MAX];
+	g_autoptr(GString) line = g_string_new(p->agent);
 	for (const struct config_option *o = p->option; o < p->option + p->options; o++) {
 		const char *quote = "";
 		if (strchr(o->value, '"'))
@@ -109,11 +110,10 @@ static int put_line(struct setup *s, const char *host, const struct config_power
 		else if (strpbrk(o->value, " \t#,;'"))
 			quote = "\"";
 		if (o->value[0])
-			len += (size_t)snprintf(line + len, sizeof line - len, " %s=%s%s%s",
-						o->name, quote, o->value, quote);
+			g_string_append_printf(line, " %s=%s%s%s", o->name, quote, o->value, quote);
 	}
 	snprintf(key, sizeof key, "fence.%s", host);
-	return vt_unitfile_put(s->site, key, line, &s->fail);
+	return vt_unitfile_put(s->site, key, line->str, &s->fail);
 }
 
 /* Puts the host's BMC into the site file. Settings that are not given stay as they are. */
@@ -225,17 +225,17 @@ bool setup_bmc_is_due(struct setup *s)
 static enum setup_power run_agent(struct setup *s, const struct config_power *p, const char *action)
 {
 	enum { AGENT_EXIT_OFF = 2 };
-	char path[SETUP_LINE_MAX], input[2 * sizeof *p];
+	char path[SETUP_LINE_MAX];
+	g_autoptr(GString) input = g_string_new("");
 	/*
 	 * Under Pacemaker an agent has no limit of its own, but here it would give up after 20 s.
 	 */
-	size_t len = (size_t)snprintf(input, sizeof input, "action=%s\npower_timeout=60\n", action);
+	g_string_printf(input, "action=%s\npower_timeout=60\n", action);
 	for (const struct config_option *o = p->option; o < p->option + p->options; o++)
 		if (strncmp(o->name, "pcmk_", 5) != 0 && strcmp(o->name, "action") != 0)
-			len += (size_t)snprintf(input + len, sizeof input - len, "%s=%s\n", o->name,
-						o->value);
+			g_string_append_printf(input, "%s=%s\n", o->name, o->value);
 	snprintf(path, sizeof path, "/usr/sbin/%s", p->agent);
-	int code = setup_try(s, input, ARGV(path));
+	int code = setup_try(s, input->str, ARGV(path));
 	if (code == 0)
 		return SETUP_ON;
 	if (code == AGENT_EXIT_OFF)
@@ -282,7 +282,7 @@ static int knows_options(struct setup *s, const char *agent, const struct config
 {
 	if (setup_try(s, NULL, ARGV(agent, "-o", "metadata")) != 0)
 		return 0;
-	xmlDoc *doc = vt_xml_read(strchrnul(s->output, '<'));
+	g_autoptr(xmlDoc) doc = vt_xml_read(strchrnul(s->output, '<'));
 	const xmlNode *known = doc ? vt_xml_child(xmlDocGetRootElement(doc), "parameters") : NULL;
 	int rc = 0;
 	for (const struct config_option *o = p->option; known && o < p->option + p->options; o++) {
@@ -295,7 +295,6 @@ static int knows_options(struct setup *s, const char *agent, const struct config
 					"its options",
 					p->agent, o->name, p->agent);
 	}
-	xmlFreeDoc(doc);
 	return rc;
 }
 

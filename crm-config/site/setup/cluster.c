@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* The steps of vmtwin setup that concern both hosts. */
+#include <glib.h>
 #include <stdlib.h>
 
 #include "base/conf/unitfile.h"
@@ -126,14 +127,13 @@ int setup_install_draft(struct setup *s)
 
 int setup_both_are_online(struct setup *s)
 {
-	struct pacemaker_state *crm = pacemaker_ask(PACEMAKER_JOB_TIMEOUT_MS, NULL);
+	g_autofree struct pacemaker_state *crm = pacemaker_ask(PACEMAKER_JOB_TIMEOUT_MS, NULL);
 	int online = 0;
 	for (unsigned i = 0; crm && crm->coordinator && i < crm->nodes; i++) {
 		const struct pacemaker_node *n = &crm->node[i];
 		online +=
 		    n->online && (strcmp(n->name, s->self) == 0 || strcmp(n->name, s->peer) == 0);
 	}
-	free(crm);
 	if (online != CONFIG_HOSTS)
 		return vt_fail(&s->fail, -EAGAIN, "Pacemaker does not have both hosts yet");
 	return 0;
@@ -210,7 +210,7 @@ int setup_preview(struct setup *s)
 
 static int devices_run(struct setup *s)
 {
-	struct pacemaker_state *crm = pacemaker_ask(PACEMAKER_JOB_TIMEOUT_MS, &s->fail);
+	g_autofree struct pacemaker_state *crm = pacemaker_ask(PACEMAKER_JOB_TIMEOUT_MS, &s->fail);
 	int rc = crm ? 0 : -EAGAIN;
 	bool serving = crm && !crm->maintenance;
 	for (unsigned i = 0; serving && i < crm->nodes; i++)
@@ -223,7 +223,6 @@ static int devices_run(struct setup *s)
 			    vt_fail(&s->fail, -EAGAIN,
 				    "the fence device %s has not started; see `pcs status`", r->id);
 	}
-	free(crm);
 	return rc;
 }
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Finds out who the two hosts are, how they reach each other, and which cluster they have. */
-#include <stdlib.h>
+#include <glib.h>
 #include <strings.h>
 
 #include "base/os/address.h"
@@ -31,20 +31,17 @@ int setup_read_corosync(struct setup *s)
 int setup_read_cib(struct setup *s)
 {
 	struct vt_fail why = {};
-	char *text = pacemaker_ask_cib(PACEMAKER_JOB_TIMEOUT_MS, &why);
+	g_autofree char *text = pacemaker_ask_cib(PACEMAKER_JOB_TIMEOUT_MS, &why);
 	if (why.code == PACEMAKER_LATE)
 		return setup_fail(s, "%s", why.text);
 	s->running = text;
 	int rc = 0;
 	if (!s->running) {
-		text = malloc(CONFIG_CIB_BYTES_MAX);
-		if (!text)
-			return setup_fail(s, "out of memory");
+		text = g_malloc(CONFIG_CIB_BYTES_MAX);
 		rc = vt_read_file(CIB_FILE, text, CONFIG_CIB_BYTES_MAX, &s->fail);
 	}
 	if (rc == 0)
 		rc = config_cib_parse(&s->cib, text, CIB_FILE, &s->fail);
-	free(text);
 	return rc == -ENOENT ? 0 : rc;
 }
 

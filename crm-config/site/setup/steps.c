@@ -2,6 +2,7 @@
 /*
  * The plan of vmtwin setup: its steps, when each is due, and the steps that change only this host.
  */
+#include <glib.h>
 #include <stdlib.h>
 #include <unistd.h>
 
@@ -33,20 +34,16 @@ static char *corrected_hosts(const struct setup *s)
 
 static bool name_is_due(struct setup *s)
 {
-	char *text = corrected_hosts(s);
-	bool due = text;
-	free(text);
-	return due;
+	g_autofree char *text = corrected_hosts(s);
+	return text != NULL;
 }
 
 static int correct_name(struct setup *s)
 {
-	char *text = corrected_hosts(s);
+	g_autofree char *text = corrected_hosts(s);
 	if (!text)
 		return 0;
-	int rc = setup_write(s, HOSTS_FILE, text, 0644);
-	free(text);
-	return rc;
+	return setup_write(s, HOSTS_FILE, text, 0644);
 }
 
 static bool witness_is_due(struct setup *s)
