@@ -236,11 +236,6 @@ error    pcmk_reboot_timeout of twin = 60 s (stonith-timeout), but fencing
   of proofs, and 2 s.
 - After the data link breaks, a decision is made before the lease ends.
 
-*Names in unit files*
-
-- A directory or a domain's name does not contain a no-break space or the like, which only looks like a space. If the name really has one, ignore
-  the warning.
-
 *Quorum device and witnesses*
 
 - Votes, algorithm and timeouts are right. Neither the quorum device nor a witness is one of the two hosts.

@@ -12,6 +12,7 @@ APPLYING A CHANGE, below, says when an edit takes effect.
 Each line is _key_ = _value_, in UTF-8. Empty lines and lines starting with # are ignored. A comment may follow a value, with a space on
 both sides of the #. A value may be in quotes. This is necessary only for a path or name that contains such a # or that is itself in
 quotes. If a key is unknown or repeated, or a value is out of range, the unit does not start, and the log shows the error with its line.
+Bytes beyond ASCII are escaped there, as in \\xc2\\xa0 for a no-break space.
 A VM that is already running continues, and can be stopped and started on the other host.
 
 Keys and fixed words may be in any letter case. You may write - or a space instead of \_. *true*, *on* and *1* mean *yes*. *no*, *false*, *off*

@@ -56,7 +56,6 @@ void config_check(const struct config_facts *f, struct findings *out)
 	out->count = out->errors = out->warnings = 0;
 	config_check_quorum(f, out);
 	config_check_witness(f, out);
-	config_check_names(f, out);
 	config_check_leases(f, out);
 	config_check_fencing(f, out);
 	config_check_devices(f, out);

@@ -93,8 +93,6 @@ void config_check_leases(const struct config_facts *f, struct findings *out);
  * host itself are in crm-config/site/host/.
  */
 void config_check_host(const struct config_facts *f, struct findings *out);
-/* Adds a warning to out for each directory, store or domain name with an unusual blank. */
-void config_check_names(const struct config_facts *f, struct findings *out);
 /*
  * Checks the timeouts, failure handling and constraints of the units' resources. Adds its findings
  * to out.

@@ -66,30 +66,22 @@ static const struct {
 
 static int bad(struct parser *p, const char *what, const char *text)
 {
-	return vt_fail(p->fail, -EINVAL, "%s:%u: %s: '%.64s'", p->path, p->line, what, text);
+	vt_fail(p->fail, -EINVAL, "%s:%u: %s: '%.64s'", p->path, p->line, what, text);
+	vt_text_escape_message(p->fail);
+	return -EINVAL;
 }
 
-/*
- * Refuses characters that only look like ASCII. Corosync takes them for letters, which makes a key
- * unknown or a value wrong.
- */
-static int check_lookalikes(struct parser *p, const char *text)
+/* Corosync ignores a key that it does not know, and so a stray character would go unnoticed. */
+static int check_ascii(struct parser *p, const char *text)
 {
-	const char *lookalike = vt_text_lookalike(text, 1);
-	if (lookalike)
-		return vt_fail(p->fail, -EINVAL,
-			       "%s:%u: there is %s in '%.64s', and corosync takes it for a letter; "
-			       "type the line anew",
-			       p->path, p->line, lookalike, text);
+	if (text[vt_text_ascii(text)])
+		return bad(p, "must be in ASCII", text);
 	return 0;
 }
 
 static int take_number(struct parser *p, const char *value, uint32_t *out)
 {
 	size_t n = strlen(value);
-	int lookalike_rc = check_lookalikes(p, value);
-	if (lookalike_rc < 0)
-		return lookalike_rc;
 	if (n == 0 || n > NUMBER_DIGITS || strspn(value, "0123456789") != n)
 		return bad(p, "must be a whole number", value);
 	*out = (uint32_t)strtoul(value, NULL, 10);
@@ -102,7 +94,9 @@ static int take_word(struct parser *p, const char *value, char *out, size_t cap)
 	if (n >= cap)
 		return bad(p, "the value is too long", value);
 	memcpy(out, value, n + 1);
-	return check_lookalikes(p, value);
+	if (out == p->conf->name) /* the administrator's own text */
+		return 0;
+	return check_ascii(p, value);
 }
 
 static int take_node(struct parser *p, const char *key, const char *value)
@@ -121,9 +115,8 @@ static int take_node(struct parser *p, const char *key, const char *value)
 static int take_pair(struct parser *p, const char *key, const char *value)
 {
 	char *base = (char *)p->conf;
-	int lookalike_rc = check_lookalikes(p, key);
-	if (lookalike_rc < 0)
-		return lookalike_rc;
+	if (check_ascii(p, key) < 0)
+		return -EINVAL;
 	if (strcmp(p->section, "nodelist.node") == 0)
 		return take_node(p, key, value);
 	for (size_t i = 0; i < sizeof numbers / sizeof numbers[0]; i++) {

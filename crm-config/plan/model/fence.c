@@ -13,6 +13,7 @@
 #include "base/os/address.h"
 #include "base/conf/secret.h"
 #include "base/version.h"
+#include "base/text/text.h"
 #include "crm-config/plan/model/model.h"
 
 #define NAME_CHARACTERS "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_-"
@@ -45,17 +46,6 @@ static bool shell_word(const char **at, char *out, size_t cap, bool *quoted)
 	return true;
 }
 
-/* Returns true if text begins with a typographic quote, as a word processor or web page makes. */
-static bool has_print_quotes(const char *text)
-{
-	static const char *const quotes[] = {"\u2018", "\u2019", "\u201a", "\u201c",
-					     "\u201d", "\u201e", "\u00ab", "\u00bb"};
-	for (size_t i = 0; i < sizeof quotes / sizeof quotes[0]; i++)
-		if (strncmp(text, quotes[i], strlen(quotes[i])) == 0)
-			return true;
-	return false;
-}
-
 /*
  * Returns the second option in a value such as "10.0.0.1,username=admin", or NULL if there is none.
  * The agent would get all of it as one value.
@@ -73,15 +63,17 @@ static const char *option_behind_comma(const char *value)
 
 static int check_value(const struct config_option *o, bool quoted, struct vt_fail *fail)
 {
+	char bytes[VT_ESCAPED_MAX];
 	const char *other = quoted ? NULL : option_behind_comma(o->value);
 	if (!o->value[0])
 		return vt_fail(fail, -EINVAL, "%s has no value; give one, or leave the option out",
 			       o->name);
-	if (!quoted && has_print_quotes(o->value))
+	/* The quotes of a word processor would reach the agent as a part of the value. */
+	if (!quoted && vt_text_ascii(o->value) == 0)
 		return vt_fail(fail, -EINVAL,
-			       "the value of %s begins with a typographic quotation mark, which "
-			       "would become part of the value; type \" or leave it out",
-			       o->name);
+			       "the value of %s begins with %s; if that belongs to it, put the "
+			       "value in quotes (\")",
+			       o->name, vt_text_escape_first(bytes, o->value));
 	if (other)
 		return vt_fail(fail, -EINVAL,
 			       "options are separated by spaces, but '%.*s' follows a '%c'; if "

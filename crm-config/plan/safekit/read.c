@@ -259,7 +259,8 @@ static void on_error(void *ctx, const xmlError *e)
 	if (r->rc != 0 || e->level < XML_ERR_ERROR)
 		return;
 	unsigned line = e->line > 0 ? (unsigned)e->line : line_now(r);
-	const char *lookalike = vt_text_lookalike(r->text, line);
+	char bytes[VT_ESCAPED_MAX];
+	const char *odd = vt_text_beyond_ascii(bytes, r->text, e->line, e->int2);
 	const char *message = e->message ? e->message : "not well-formed";
 	size_t first_line = strcspn(message, "\r\n") + 1;
 	vt_text_line(what, first_line < sizeof what ? first_line : sizeof what, message);
@@ -269,11 +270,8 @@ static void on_error(void *ctx, const xmlError *e)
 		       "first line: <?xml version=\"1.0\" encoding=\"ISO-8859-1\"?>",
 		       what);
 	else
-		refuse(r, line, "not well-formed XML: %s%s%s%s", what,
-		       lookalike ? "; the line contains " : "", lookalike ? lookalike : "",
-		       lookalike
-			   ? ", as text copied from a web page or a PDF may: type the line again"
-			   : "");
+		refuse(r, line, "not well-formed XML: %s%s%s", what,
+		       odd[0] ? "; the line contains " : "", odd);
 }
 
 /* ---- reading --------------------------------------------------------------------------------- */

@@ -228,8 +228,10 @@ static int parse_lines(struct file *f, const char *text, struct vt_fail *fail)
 		if (len > 0 && line[len - 1] == '\r') /* of Windows */
 			line[len - 1] = '\0';
 		int rc = parse_line(f, line, fail);
-		if (rc < 0)
+		if (rc < 0) {
+			vt_text_escape_message(fail);
 			return rc;
+		}
 		text += len + (text[len] == '\n');
 	}
 	return 0;

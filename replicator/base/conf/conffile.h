@@ -46,7 +46,7 @@ typedef int (*vt_conf_pair)(void *ctx, unsigned line, const char *key, const cha
  * Calls pair for each "key = value" line of text, in order, and stops at the first error. path is
  * only for messages ("PATH:LINE: ..."). row_of is NULL for a file whose values are all
  * VT_CONF_AS_IS. Returns 0, -EINVAL for a malformed line, or the error that pair returned; fail has
- * the message.
+ * the message, in which bytes beyond ASCII are escaped.
  */
 int vt_conf_parse(const char *text, const char *path, vt_conf_row_of row_of, vt_conf_pair pair,
 		  void *ctx, struct vt_fail *fail);

@@ -50,13 +50,11 @@ int vt_read_file(const char *path, char *out, size_t cap, struct vt_fail *fail)
 		return vt_fail(fail, (int)n, "cannot read %s: %s", path, strerror((int)-n));
 	if (strlen(out) == (size_t)n)
 		return 0;
-	if (strncmp(out, "\xff\xfe", 2) == 0 || strncmp(out, "\xfe\xff", 2) == 0)
-		return vt_fail(fail, -EINVAL,
-			       "%s is in UTF-16, as some programs of Windows save it; convert it "
-			       "to UTF-8: iconv -f UTF-16 -t UTF-8 <FILE >NEW",
-			       path);
+	unsigned line = 1;
+	for (const char *at = out; *at; at++)
+		line += *at == '\n';
 	return vt_fail(fail, -EINVAL,
-		       "%s: a NUL byte in the file: it is damaged, or in UTF-16; copy it from the "
-		       "other host, or save it as UTF-8",
-		       path);
+		       "%s: a NUL byte (\\x00): the file is damaged, or not in UTF-8; copy it from "
+		       "the other host, or save it as UTF-8",
+		       VT_PLACE(path, line));
 }

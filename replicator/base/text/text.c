@@ -2,6 +2,7 @@
 #include "base/text/text.h"
 
 #include <errno.h>
+#include <iconv.h>
 #include <stdbool.h>
 #include <stdint.h>
 #include <stdio.h>
@@ -10,39 +11,30 @@
 #include "base/text/place.h"
 #include "base/text/advice.h"
 
-/* Returns the length of the UTF-8 character that begins with the byte c, or 0 if none can. */
-static unsigned length_of(unsigned char c)
-{
-	if (c < 0x80)
-		return 1;
-	if (c < 0xc2 || c > 0xf4) /* these would begin overlong forms, or lie beyond Unicode */
-		return 0;
-	if (c < 0xe0)
-		return 2;
-	if (c < 0xf0)
-		return 3;
-	return 4;
-}
+#define CHARACTER_BYTES_MAX 4
+#define CODE_POINT_MAX 0x10ffff
 
-/*
- * Returns the code point of the character of so many bytes at text, or UINT32_MAX if it is invalid
- * (RFC 3629).
- */
-static uint32_t decode(const char *text, unsigned bytes)
+struct character {
+	uint32_t code;
+	size_t bytes; /* 0: not UTF-8 */
+};
+
+/* glibc has the conversion to wchar_t built in, so no daemon has to load a module for it. */
+static struct character decode(const char *text)
 {
-	static const uint32_t min_code_point[] = {0, 0, 0x80, 0x800, 0x10000};
-	uint32_t c = (unsigned char)text[0];
-	if (bytes > 1)
-		c &= 0x7fu >> bytes;
-	for (unsigned i = 1; i < bytes; i++) {
-		if (((unsigned char)text[i] & 0xc0) != 0x80) /* also the text's end */
-			return UINT32_MAX;
-		c = c << 6 | ((unsigned char)text[i] & 0x3f);
-	}
-	return bytes == 0 || c < min_code_point[bytes] || (c >= 0xd800 && c < 0xe000) ||
-		       c > 0x10ffff
-		   ? UINT32_MAX
-		   : c;
+	if ((unsigned char)*text < 0x80)
+		return (struct character){(uint32_t)*text, 1};
+	wchar_t code = 0;
+	char *in = (char *)text, *out = (char *)&code;
+	size_t in_bytes = strnlen(text, CHARACTER_BYTES_MAX), out_bytes = sizeof code;
+	iconv_t utf8 = iconv_open("WCHAR_T", "UTF-8");
+	if ((intptr_t)utf8 == -1)
+		return (struct character){};
+	iconv(utf8, &in, &in_bytes, &out, &out_bytes);
+	iconv_close(utf8);
+	if (out_bytes > 0 || code > CODE_POINT_MAX)
+		return (struct character){};
+	return (struct character){(uint32_t)code, (size_t)(in - text)};
 }
 
 /* U+FFFE and U+FFFF count as control characters, because XML cannot represent them. */
@@ -51,36 +43,39 @@ static bool is_control(uint32_t c)
 	return (c < ' ' && c != '\t') || (c >= 0x7f && c < 0xa0) || c == 0xfffe || c == 0xffff;
 }
 
+/* These only control the breaking of lines. In a path or name they would make it another one. */
+static bool has_no_width(uint32_t c)
+{
+	return c == 0xad || c == 0x200b || c == 0x2060 || c == 0xfeff;
+}
+
 size_t vt_text_bytes(const char *text)
 {
-	unsigned bytes = length_of((unsigned char)*text);
-	return decode(text, bytes) == UINT32_MAX ? 0 : bytes;
+	return decode(text).bytes;
 }
 
 enum vt_text vt_text_find_invalid(const char *text, size_t *at)
 {
-	const char *from = text;
-	while (*text) {
-		unsigned bytes = length_of((unsigned char)*text);
-		uint32_t c = decode(text, bytes);
+	for (const char *from = text; *text;) {
+		struct character c = decode(text);
 		if (at)
 			*at = (size_t)(text - from);
-		if (c == UINT32_MAX)
+		if (c.bytes == 0)
 			return VT_TEXT_NOT_UTF8;
-		if (is_control(c))
+		if (is_control(c.code))
 			return VT_TEXT_CONTROL;
-		text += bytes;
+		text += c.bytes;
 	}
 	return VT_TEXT_OK;
 }
 
 size_t vt_text_blank(const char *text)
 {
-	unsigned bytes = length_of((unsigned char)*text);
-	uint32_t c = decode(text, bytes);
+	struct character first = decode(text);
+	uint32_t c = first.code;
 	bool blank = c == ' ' || c == '\t' || c == 0xa0 || c == 0x1680 ||
 		     (c >= 0x2000 && c <= 0x200a) || c == 0x202f || c == 0x205f || c == 0x3000;
-	return blank ? bytes : 0;
+	return blank ? first.bytes : 0;
 }
 
 bool vt_text_has_non_ascii_blank(const char *text)
@@ -94,68 +89,50 @@ bool vt_text_has_non_ascii_blank(const char *text)
 	return false;
 }
 
-/*
- * Returns the name of a character that word processors, web pages and PDFs put in place of a space
- * or a quotation mark, or that is invisible. Returns NULL for any other.
- */
-static const char *lookalike(uint32_t c)
+size_t vt_text_ascii(const char *text)
 {
-	static const struct {
-		uint32_t code;
-		const char *name;
-	} known[] = {
-	    {0xa0, "a no-break space (U+00A0)"},
-	    {0x2007, "a figure space (U+2007)"},
-	    {0x2009, "a thin space (U+2009)"},
-	    {0x202f, "a narrow no-break space (U+202F)"},
-	    {0x3000, "an ideographic space (U+3000)"},
-	    {0xab, "a typographic quotation mark (U+00AB)"},
-	    {0xbb, "a typographic quotation mark (U+00BB)"},
-	    {0x2018, "a typographic quotation mark (U+2018)"},
-	    {0x2019, "a typographic quotation mark (U+2019)"},
-	    {0x201a, "a typographic quotation mark (U+201A)"},
-	    {0x201c, "a typographic quotation mark (U+201C)"},
-	    {0x201d, "a typographic quotation mark (U+201D)"},
-	    {0x201e, "a typographic quotation mark (U+201E)"},
-	    {0xad, "a soft hyphen (U+00AD)"},
-	    {0x200b, "a zero-width space (U+200B)"},
-	    {0xfeff, "a byte-order mark (U+FEFF)"},
-	};
-	for (size_t i = 0; i < sizeof known / sizeof known[0]; i++)
-		if (known[i].code == c)
-			return known[i].name;
-	return NULL;
+	size_t n = 0;
+	while (text[n] && (unsigned char)text[n] < 0x80)
+		n++;
+	return n;
 }
 
-const char *vt_text_lookalike(const char *text, unsigned line)
+/* Copies len bytes, and writes those that are not printable ASCII as \xNN. Returns out. */
+static const char *escape(char *out, size_t cap, const char *text, size_t len)
 {
-	for (; line > 1 && (text = strchr(text, '\n')) != NULL; line--)
-		text++;
-	while (text && *text && *text != '\n') {
-		unsigned bytes = length_of((unsigned char)*text);
-		uint32_t c = decode(text, bytes);
-		if (c != UINT32_MAX && lookalike(c))
-			return lookalike(c);
-		text += c == UINT32_MAX ? 1 : bytes;
+	size_t at = 0;
+	out[0] = '\0';
+	for (size_t i = 0; i < len && at + sizeof "\\x00" <= cap; i++) {
+		unsigned char c = (unsigned char)text[i];
+		bool printable = c >= ' ' && c < 0x7f;
+		at += (size_t)snprintf(out + at, cap - at, printable ? "%c" : "\\x%02x", c);
 	}
-	return NULL;
+	return out;
 }
 
-/*
- * Returns the first character in a valid text that has no width and modifies no other one, or 0 if
- * there is none.
- */
-static uint32_t unseen(const char *text)
+const char *vt_text_escape_first(char out[VT_ESCAPED_MAX], const char *text)
 {
-	while (*text) {
-		unsigned bytes = length_of((unsigned char)*text);
-		uint32_t c = decode(text, bytes);
-		if (c == 0xad || c == 0x200b || c == 0x2060 ||
-		    c == 0xfeff) /* soft hyphen, zero width, byte-order mark */
-			return c;
-		text += bytes;
-	}
-	return 0;
+	size_t bytes = vt_text_bytes(text);
+	return escape(out, VT_ESCAPED_MAX, text, bytes ? bytes : 1);
+}
+
+void vt_text_escape_message(struct vt_fail *fail)
+{
+	if (!fail)
+		return;
+	struct vt_fail raw = *fail;
+	escape(fail->text, sizeof fail->text, raw.text, strlen(raw.text));
+}
+
+const char *vt_text_beyond_ascii(char out[VT_ESCAPED_MAX], const char *text, int line, int column)
+{
+	for (; line > 1 && strchr(text, '\n'); line--)
+		text = strchr(text, '\n') + 1;
+	const char *end = strchrnul(text, '\n');
+	if (column > 1)
+		text += strnlen(text, (size_t)column - 1);
+	text += vt_text_ascii(text);
+	return text < end ? vt_text_escape_first(out, text) : "";
 }
 
 int vt_text_check_comment(const char *text, const char *path, unsigned line, struct vt_fail *fail)
@@ -163,34 +140,28 @@ int vt_text_check_comment(const char *text, const char *path, unsigned line, str
 	if (!strchr(text, '\r'))
 		return 0;
 	return vt_fail(fail, -EINVAL,
-		       "%s: control character 0x0d in the line; remove it, or if it ends the "
+		       "%s: control character \\x0d in the line; remove it, or if it ends the "
 		       "lines, as in files of old Macs, convert them: tr '\\r' '\\n' <FILE >NEW",
 		       VT_PLACE(path, line));
 }
 
 int vt_text_check(const char *text, const char *path, unsigned line, struct vt_fail *fail)
 {
-	size_t at = 0;
-	enum vt_text fault = vt_text_find_invalid(text, &at);
-	if (fault == VT_TEXT_OK && !unseen(text))
-		return 0;
-	if (fault == VT_TEXT_OK)
-		return vt_fail(fail, -EINVAL,
-			       "%s: the line contains an invisible character (U+%04X), as text "
-			       "copied from a web page or a PDF may; type the line again",
-			       VT_PLACE(path, line), unseen(text));
-	if (fault == VT_TEXT_NOT_UTF8)
-		return vt_fail(fail, -EINVAL,
-			       "%s: byte 0x%02x is not UTF-8, but all files of the cluster must be "
-			       "in UTF-8; save the file as UTF-8 (from Latin-1: iconv -f latin1 -t "
-			       "utf-8)",
-			       VT_PLACE(path, line), (unsigned char)text[at]);
-	if (text[at] == '\r')
-		return vt_text_check_comment(text, path, line, fail);
-	return vt_fail(fail, -EINVAL,
-		       "%s: control character 0x%02x in the line; remove it (all of them: tr -d "
-		       "'\\000-\\010\\013-\\037' <FILE >NEW)",
-		       VT_PLACE(path, line), decode(text + at, length_of((unsigned char)text[at])));
+	char bytes[VT_ESCAPED_MAX];
+	for (struct character c; *text; text += c.bytes) {
+		c = decode(text);
+		if (c.bytes == 0)
+			return vt_fail(fail, -EINVAL,
+				       "%s: byte %s is not UTF-8; save the file as UTF-8",
+				       VT_PLACE(path, line), vt_text_escape_first(bytes, text));
+		if (c.code == '\r')
+			return vt_text_check_comment(text, path, line, fail);
+		if (is_control(c.code) || has_no_width(c.code))
+			return vt_fail(fail, -EINVAL,
+				       "%s: control character %s in the line; remove it",
+				       VT_PLACE(path, line), vt_text_escape_first(bytes, text));
+	}
+	return 0;
 }
 
 static size_t name_at(const char *at, const char *word, const char *name)
@@ -229,10 +200,11 @@ void vt_text_line(char *out, size_t cap, const char *text)
 {
 	size_t len = 0;
 	while (*text) {
-		size_t n = vt_text_bytes(text), step = n ? n : 1;
+		struct character c = decode(text);
+		size_t n = c.bytes, step = n ? n : 1;
 		if (len + step >= cap)
 			break;
-		bool shown = n > 0 && *text != '\t' && !is_control(decode(text, (unsigned)n));
+		bool shown = n > 0 && *text != '\t' && !is_control(c.code);
 		if (shown)
 			memcpy(out + len, text, step);
 		else

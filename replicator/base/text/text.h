@@ -11,6 +11,8 @@
 
 #include "base/log.h"
 
+#define VT_ESCAPED_MAX sizeof "\\xf0\\x9f\\x90\\xa7" /* one character, escaped */
+
 enum vt_text { VT_TEXT_OK, VT_TEXT_CONTROL, VT_TEXT_NOT_UTF8 };
 
 /*
@@ -25,20 +27,28 @@ size_t vt_text_bytes(const char *text);
 enum vt_text vt_text_find_invalid(const char *text, size_t *at);
 /*
  * Returns the length in bytes of the blank that text begins with, or 0 if there is none. A blank is
- * a space, a tab, or a character that looks like a space, such as U+00A0 (no-break space).
+ * a tab or one of Unicode's spaces (category Zs), so that none of them ends up around a name.
  */
 size_t vt_text_blank(const char *text);
 /* Returns true if text contains a non-ASCII character that looks like a space. */
 bool vt_text_has_non_ascii_blank(const char *text);
+/* Returns the number of ASCII characters with which text begins. */
+size_t vt_text_ascii(const char *text);
+/* Writes the first character of text to out, as in \xc2\xa0 unless it is printable ASCII. */
+const char *vt_text_escape_first(char out[VT_ESCAPED_MAX], const char *text);
 /*
- * Finds the first character in that line of text (counted from 1) that only looks like a plain
- * space or quotation mark, or is invisible. Returns its name as a static string, or NULL if there
- * is none.
+ * Escapes the bytes of a message that are not printable ASCII, so that a refused word does not look
+ * like the right one. fail may be NULL.
  */
-const char *vt_text_lookalike(const char *text, unsigned line);
+void vt_text_escape_message(struct vt_fail *fail);
 /*
- * Checks that text, a line of the file at path, is UTF-8 without control characters or invisible
- * characters. Returns 0, or -EINVAL with "PATH:LINE: ..." and the remedy in fail.
+ * Returns the first character beyond ASCII from that column of that line on (both counted from 1),
+ * escaped in out, or "" if the line has none. The rest of the line may be a secret.
+ */
+const char *vt_text_beyond_ascii(char out[VT_ESCAPED_MAX], const char *text, int line, int column);
+/*
+ * Checks that text, a line of the file at path, is UTF-8 without control characters, including
+ * those for breaking lines. Returns 0, or -EINVAL with "PATH:LINE: " and the escaped bytes in fail.
  */
 int vt_text_check(const char *text, const char *path, unsigned line, struct vt_fail *fail);
 /*

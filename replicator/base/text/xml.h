@@ -52,12 +52,12 @@ static inline void vt_xml_why(const char *xml, char *out, size_t cap)
 		return;
 	}
 	const xmlError *e = xmlGetLastError();
-	unsigned line = e && e->line > 0 ? (unsigned)e->line : 1;
+	char bytes[VT_ESCAPED_MAX];
+	int line = e && e->line > 0 ? e->line : 1;
 	const char *what = e && e->message ? e->message : "not well-formed",
-		   *lookalike = vt_text_lookalike(xml, line);
-	snprintf(out, cap, "line %u: %.*s%s%s%s%s", line, (int)strcspn(what, "\r\n"), what,
-		 lookalike ? "; the line contains " : "", lookalike ? lookalike : "",
-		 lookalike ? ": type it again" : "",
+		   *odd = vt_text_beyond_ascii(bytes, xml, line, e ? e->int2 : 1);
+	snprintf(out, cap, "line %d: %.*s%s%s%s", line, (int)strcspn(what, "\r\n"), what,
+		 odd[0] ? "; the line contains " : "", odd,
 		 vt_xml_is_utf8(xml) ? "" : "; save the file as UTF-8");
 }
 

@@ -188,17 +188,21 @@ static const struct {
     {"hosts = a, b, c\n", "f:1: hosts = 'a b c': a unit has exactly two hosts"},
     {GOOD "dom\xc2\xad"
 	  "ain = x\n",
-     "f:3: the line contains an invisible character (U+00AD)"},
-    {GOOD "\xef\xbb\xbfport = 1\n", "f:3: the line contains an invisible character (U+FEFF)"},
-    {GOOD "domain = a\rb\n", "f:3: control character 0x0d in the line; remove it"},
+     "f:3: control character \\xc2\\xad in the line"},
+    {GOOD "\xef\xbb\xbfport = 1\n", "f:3: control character \\xef\\xbb\\xbf in the line"},
+    {GOOD "lease\u2013ms = 1\n", "f:3: unknown key 'lease\\xe2\\x80\\x93ms'"},
+    {GOOD "port = 7\u00a0790\n", "f:3: port = '7 790': must be a whole number"},
+    {GOOD "mode = \u201csync\u201d\n", "f:3: mode = '\\xe2\\x80\\x9csync\\xe2\\x80\\x9d': unknown"},
+    {"hosts = a\u20131 b\n", "f:1: hosts = 'a\\xe2\\x80\\x931 b': not a node name"},
+    {GOOD "domain = a\rb\n", "f:3: control character \\x0d in the line; remove it"},
     {GOOD "domain = \"\"\n", "f:3: 'domain' has no value"},
     {GOOD "port = # 1\n", "f:3: 'port' has no value"},
     {"hosts = -a b\n", "f:1: hosts = '-a b': not a node name"},
-    {GOOD "domain = B\xfcro\n", "f:3: byte 0xfc is not UTF-8"},
-    {GOOD "domain = a\x1b[2J\n", "f:3: control character 0x1b in the line"},
-    {"\r\r\ndirectory = /a\r\n", "f:1: control character 0x0d in the line; remove it"},
+    {GOOD "domain = B\xfcro\n", "f:3: byte \\xfc is not UTF-8"},
+    {GOOD "domain = a\x1b[2J\n", "f:3: control character \\x1b in the line"},
+    {"\r\r\ndirectory = /a\r\n", "f:1: control character \\x0d in the line; remove it"},
     {"# a comment hides all that follows\r" GOOD,
-     "f:1: control character 0x0d in the line; remove it, or if it ends the lines"},
+     "f:1: control character \\x0d in the line; remove it, or if it ends the lines"},
 };
 
 static void test_bad_files(void **)
@@ -333,14 +337,14 @@ static void test_save_and_load(void **)
 	assert_int_equal(access(temp, F_OK), -1);
 	assert_int_equal(write_file(path, GOOD "\0port = 1", sizeof GOOD + 9), 0);
 	assert_int_equal(vt_unitconf_load(&c, dir, "vm1", &fail), -EINVAL);
-	assert_non_null(strstr(fail.text, "a NUL byte"));
+	assert_non_null(strstr(fail.text, ".conf:3: a NUL byte"));
 	assert_int_equal(write_file(path,
 				    "\xff\xfe"
 				    "a\0=\0b\0",
 				    8),
 			 0);
 	assert_int_equal(vt_unitconf_load(&c, dir, "vm1", &fail), -EINVAL);
-	assert_non_null(strstr(fail.text, "is in UTF-16"));
+	assert_non_null(strstr(fail.text, ".conf:1: a NUL byte (\\x00)"));
 	assert_int_equal(truncate(path, 70000), 0);
 	assert_int_equal(vt_unitconf_load(&c, dir, "vm1", &fail), -EINVAL);
 	assert_non_null(strstr(fail.text, "the file is too long"));

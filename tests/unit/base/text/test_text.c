@@ -58,12 +58,11 @@ static void test_messages(void **)
 	struct vt_fail fail = {};
 	assert_int_equal(vt_text_check("a = b", "f", 1, &fail), 0);
 	assert_int_equal(vt_text_check("a = \xfc", "f", 7, &fail), -EINVAL);
-	assert_non_null(strstr(fail.text, "f:7: byte 0xfc is not UTF-8"));
+	assert_non_null(strstr(fail.text, "f:7: byte \\xfc is not UTF-8"));
 	assert_int_equal(vt_text_check("a = \xc2\x85", "f", 8, &fail), -EINVAL);
-	assert_non_null(strstr(fail.text, "f:8: control character 0x85 in the line"));
+	assert_non_null(strstr(fail.text, "f:8: control character \\xc2\\x85 in the line"));
 	assert_int_equal(vt_text_check("a = b\xe2\x80\x8b", "f", 9, &fail), -EINVAL);
-	assert_non_null(
-	    strstr(fail.text, "f:9: the line contains an invisible character (U+200B)"));
+	assert_non_null(strstr(fail.text, "f:9: control character \\xe2\\x80\\x8b in the line"));
 }
 
 static void test_blanks(void **)
@@ -81,13 +80,20 @@ static void test_blanks(void **)
 	assert_false(vt_text_has_non_ascii_blank("My B\xc3\xbcro\tVM"));
 }
 
-static void test_lookalikes(void **)
+static void test_escapes(void **)
 {
 	static const char text[] = "a b\n<c\xc2\xa0 d>\n\xfc=\xe2\x80\x9c";
-	assert_null(vt_text_lookalike(text, 1));
-	assert_string_equal(vt_text_lookalike(text, 2), "a no-break space (U+00A0)");
-	assert_string_equal(vt_text_lookalike(text, 3), "a typographic quotation mark (U+201C)");
-	assert_null(vt_text_lookalike(text, 4));
+	char out[VT_ESCAPED_MAX];
+	struct vt_fail fail = {};
+	assert_string_equal(vt_text_beyond_ascii(out, text, 1, 1), "");
+	assert_string_equal(vt_text_beyond_ascii(out, text, 2, 0), "\\xc2\\xa0");
+	assert_string_equal(vt_text_beyond_ascii(out, text, 2, 99), "");
+	assert_string_equal(vt_text_beyond_ascii(out, text, 3, 1), "\\xfc");
+	assert_string_equal(vt_text_beyond_ascii(out, text, 3, 2), "\\xe2\\x80\\x9c");
+	assert_string_equal(vt_text_escape_first(out, "\xf0\x9f\x90\xa7!"), "\\xf0\\x9f\\x90\\xa7");
+	memset(fail.text, 0xfc, sizeof fail.text - 1);
+	vt_text_escape_message(&fail);
+	assert_int_equal(strlen(fail.text), sizeof fail.text - 4);
 }
 
 static void test_same_address(void **)
@@ -162,7 +168,7 @@ int main(void)
 	static const struct CMUnitTest tests[] = {
 	    cmocka_unit_test(test_names),	 cmocka_unit_test(test_text),
 	    cmocka_unit_test(test_plain),	 cmocka_unit_test(test_blanks),
-	    cmocka_unit_test(test_lookalikes),	 cmocka_unit_test(test_messages),
+	    cmocka_unit_test(test_escapes),	 cmocka_unit_test(test_messages),
 	    cmocka_unit_test(test_same_address), cmocka_unit_test(test_address_faults),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -130,8 +130,8 @@ static void test_corrupt(void **)
 	static const struct {
 		const char *text, *says;
 	} bad[] = {
-	    {"totem {\n cluster_name: B\xfcro\n}\n", "f:2: byte 0xfc is not UTF-8"},
-	    {"totem {\n cluster_name: a\x1b[2J\n}\n", "f:2: control character 0x1b"},
+	    {"totem {\n cluster_name: B\xfcro\n}\n", "f:2: byte \\xfc is not UTF-8"},
+	    {"totem {\n cluster_name: a\x1b[2J\n}\n", "f:2: control character \\x1b"},
 	    {"totem\n", "f:1: neither 'KEY: VALUE' nor a section: 'totem'"},
 	    {"\ntotem {\n token: 3s\n}\n", "f:3: must be a whole number: '3s'"},
 	    {"totem {\n token: -1\n}\n", "f:2: must be a whole number: '-1'"},
@@ -146,14 +146,14 @@ static void test_corrupt(void **)
 	    /* what corosync itself would misread or refuse */
 	    {"\xef\xbb\xbftotem {\n}\n", "f:1: the file begins with a byte-order mark"},
 	    {"# all of it\rtotem {\r token: 4000\r}\r",
-	     "f:1: control character 0x0d in the line; remove it, or if it ends the lines"},
+	     "f:1: control character \\x0d in the line; remove it, or if it ends the lines"},
 	    {"totem {\n token:\xc2\xa0"
 	     "4000\n}\n",
-	     "f:2: there is a no-break space (U+00A0) in"},
-	    {"totem {\n \xc2\xa0token: 4000\n}\n", "f:2: there is a no-break space (U+00A0) in"},
+	     "f:2: must be a whole number: '\\xc2\\xa04000'"},
+	    {"totem {\n \xc2\xa0token: 4000\n}\n", "f:2: must be in ASCII: '\\xc2\\xa0token'"},
 	    {"quorum {\n provider: \xe2\x80\x9c"
 	     "corosync_votequorum\xe2\x80\x9d\n}\n",
-	     "f:2: there is a typographic quotation mark (U+201C) in"},
+	     "f:2: must be in ASCII: '\\xe2\\x80\\x9ccorosync_votequorum"},
 	    {"totem { token: 4000 }\n", "f:1: nothing may stand behind '{' in its line"},
 	    {"totem {\n} # of totem\n", "f:2: '}' must stand alone in its line"},
 	    {"quorum {\nprovider: a-name-that-is-longer-than-any-provider\n}\n",

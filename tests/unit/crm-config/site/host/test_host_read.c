@@ -203,7 +203,7 @@ static void test_domain_xml(void **)
 	assert_int_equal(host_domain_parse(&d, "<domain>\n<name\xc2\xa0x='1'/></domain>", &fail),
 			 -EINVAL);
 	assert_non_null(strstr(fail.text, "line 2: "));
-	assert_non_null(strstr(fail.text, "the line contains a no-break space (U+00A0)"));
+	assert_non_null(strstr(fail.text, "the line contains \\xc2\\xa0"));
 	assert_int_equal(host_domain_parse(&d, "<!DOCTYPE domain SYSTEM 'x'><domain/>", &fail),
 			 -EINVAL);
 }
