@@ -12,7 +12,7 @@ DESTDIR ?=
 SAN ?=
 CC := gcc
 
-PKGS := glib-2.0 fuse3 liburing gnutls libcrypto libqb libcpg libquorum libcmap libcfg libvotequorum libcorosync_common libvirt libvirt-qemu libxxhash liblz4 libzstd libxml-2.0 json-c libcurl libcrypt libarchive
+PKGS := glib-2.0 fuse3 liburing gnutls libcrypto libqb libcpg libquorum libcmap libcfg libvotequorum libcorosync_common libvirt libvirt-qemu libxxhash liblz4 libzstd libxml-2.0 json-c libcurl libcrypt libarchive mount
 system_includes = $(patsubst -I%,-isystem %,$(shell pkg-config --cflags $(1) 2>/dev/null))
 WARN := -Wall -Wextra -Wshadow -Wstrict-prototypes -Wmissing-prototypes -Wpointer-arith \
 	-Wwrite-strings -Wvla -Wformat=2 -Wundef -Wimplicit-fallthrough -Wnull-dereference

@@ -3,6 +3,8 @@
  * accepted is printed again as it was understood. */
 #include "tests/fuzz/fuzz.h"
 
+#include <sys/sysmacros.h>
+
 #include "crm-config/site/host/parts.h"
 
 static void print(const struct host_facts *facts, char **text)
@@ -82,20 +84,30 @@ static void read_drbd(const char *text)
 	host_first_drbdadm_error(text, said, sizeof said);
 	require(memchr(said, '\0', sizeof said) != NULL);
 	(void)host_is_swap(text, "/dev/dm-1");
-	said[0] = '\0';
-	(void)host_mounted_at(text, 8, 1, said, sizeof said);
-	require(memchr(said, '\0', sizeof said) != NULL);
 }
 
 static void read_others(const char *text)
 {
-	char type[HOST_TYPE_MAX] = "", version[HOST_VERSION_MAX];
-	bool no_barrier = false;
+	char version[HOST_VERSION_MAX];
 	host_version_of(text, version);
 	require(memchr(version, '\0', sizeof version) != NULL);
 	(void)host_version_at_least(text, 1, 0);
 	(void)host_nft_filters(text);
-	if (host_mount_of(text, "/srv/vm1", type, &no_barrier))
+}
+
+/* libmount takes the format from the first line, and the kernel's is always a valid one. */
+static void read_mounts(const char *text)
+{
+	char type[HOST_TYPE_MAX] = "";
+	bool no_barrier = false;
+	g_autofree char *lines = g_strconcat("1 0 0:1 / /proc rw - proc proc rw\n", text, NULL);
+	g_autoptr(vt_mount_table) mounts = mnt_new_table();
+	FILE *in = fmemopen(lines, strlen(lines), "r");
+	require(in != NULL);
+	mnt_table_parse_stream(mounts, in, "fuzz");
+	fclose(in);
+	(void)host_mounted_at(mounts, makedev(8, 1));
+	if (host_mount_of(mounts, "/srv/vm1", type, &no_barrier))
 		require(memchr(type, '\0', sizeof type) != NULL);
 }
 
@@ -105,6 +117,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 	read_facts(text);
 	read_digest(text);
 	read_others(text);
+	read_mounts(text);
 	read_drbd(text);
 	free(text);
 	return 0;

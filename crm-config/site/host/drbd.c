@@ -1,15 +1,13 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* Parses DRBD's output and metadata, and the kernel's lists of mounts and swap. Does no I/O. */
+/* Parses DRBD's output and metadata, and the kernel's list of swap. Does no I/O. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/mounts/mountinfo.h"
 #include "crm-config/site/host/parts.h"
 
 #define BLANKS " \t\r"
 #define LINE_BYTES 1024
-#define MOUNT_LINE_BYTES 8192
 /* struct md_on_disk of drbdmeta(8): big-endian, behind five generation ids, size and flags. */
 #define MAGIC_OFFSET 60
 #define MAGIC_8 0x8374026bu
@@ -150,20 +148,6 @@ bool host_is_swap(const char *swaps, const char *device)
 		if (n > 0 && strncmp(line, device, n) == 0 && line[n] != '\0' &&
 		    strchr(BLANKS, line[n]))
 			return true;
-	}
-	return false;
-}
-
-bool host_mounted_at(const char *mountinfo, unsigned major, unsigned minor, char *out, size_t cap)
-{
-	char line[MOUNT_LINE_BYTES];
-	struct vt_mountinfo mi;
-	while (*mountinfo) {
-		next_line(&mountinfo, line, sizeof line);
-		if (vt_mountinfo_parse(&mi, line) != 0 || mi.major != major || mi.minor != minor)
-			continue;
-		snprintf(out, cap, "%.*s", (int)cap - 1, mi.dir);
-		return true;
 	}
 	return false;
 }

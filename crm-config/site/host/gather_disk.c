@@ -22,7 +22,6 @@
 #include "base/files/read_file.h"
 
 #define BLOCK 4096
-#define MOUNTS_MAX (1u << 20)
 #define TREE_FDS 16
 #define MEASURE_MS 2000 /* a slow disk is known to be slow after fewer writes */
 
@@ -48,10 +47,8 @@ static void find_directory(struct host_disk *d, const char *store)
 static void inspect_mount(struct host_disk *d)
 {
 	struct statvfs v;
-	char *text = malloc(MOUNTS_MAX);
-	if (text && vt_read_file("/proc/self/mountinfo", text, MOUNTS_MAX, NULL) == 0)
-		host_mount_of(text, d->path, d->type, &d->no_barrier);
-	free(text);
+	g_autoptr(vt_mount_table) mounts = mnt_new_table_from_file(VT_OWN_MOUNTS);
+	host_mount_of(mounts, d->path, d->type, &d->no_barrier);
 	if (statvfs(d->path, &v) != 0) {
 		d->error = errno;
 		return;

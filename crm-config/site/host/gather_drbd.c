@@ -159,19 +159,18 @@ static bool find_holder(dev_t device, char *out, size_t cap)
 
 static void inspect_use(struct host_volume *v, const char *path, dev_t device)
 {
-	char *text = malloc(XML_BYTES_MAX), real[4096], dir[128];
-	if (!text)
-		return;
-	if (vt_read_file("/proc/self/mountinfo", text, XML_BYTES_MAX, NULL) == 0 &&
-	    host_mounted_at(text, major(device), minor(device), dir, sizeof dir))
-		snprintf(v->used, sizeof v->used, "mounted at %s", dir);
+	char real[4096];
+	g_autofree char *text = g_malloc(XML_BYTES_MAX);
+	g_autoptr(vt_mount_table) mounts = mnt_new_table_from_file(VT_OWN_MOUNTS);
+	const char *dir = host_mounted_at(mounts, device);
+	if (dir)
+		snprintf(v->used, sizeof v->used, "mounted at %.127s", dir);
 	else if (realpath(path, real) &&
 		 vt_read_file("/proc/swaps", text, XML_BYTES_MAX, NULL) == 0 &&
 		 host_is_swap(text, real))
 		snprintf(v->used, sizeof v->used, "swap");
 	else
 		find_holder(device, v->used, sizeof v->used);
-	free(text);
 }
 
 static void inspect_meta(struct host_volume *v, int fd)

@@ -6,7 +6,6 @@
 #include <string.h>
 
 #include "base/files/dir.h"
-#include "base/mounts/mountinfo.h"
 #include "crm-config/site/host/parts.h"
 
 #define CHAINS_MAX 256
@@ -49,41 +48,36 @@ bool host_version_at_least(const char *text, unsigned major, unsigned minor)
 
 /* ---- mounts ---------------------------------------------------------------------------------- */
 
-static bool is_option(const char *at, const char *line, const char *word)
+static bool lacks_barriers(struct libmnt_fs *mount)
 {
-	char end = at[strlen(word)];
-	return at > line && strchr(" ,", at[-1]) &&
-	       (end == ',' || end == ' ' || end == '\n' || end == '\0');
+	char *value = NULL;
+	size_t len = 0;
+	if (mnt_fs_get_option(mount, "barrier", &value, &len) == 0 && len == 1)
+		return *value == '0';
+	return mnt_fs_get_option(mount, "nobarrier", NULL, NULL) == 0;
 }
 
-static bool has_option(const char *line, const char *word)
-{
-	for (const char *at = strstr(line, word); at; at = strstr(at + 1, word))
-		if (is_option(at, line, word))
-			return true;
-	return false;
-}
-
-bool host_mount_of(const char *mountinfo, const char *path, char type[HOST_TYPE_MAX],
+bool host_mount_of(vt_mount_table *mounts, const char *path, char type[HOST_TYPE_MAX],
 		   bool *no_barrier)
 {
 	size_t best = 0;
-	char line[LINE_BYTES * 8];
-	struct vt_mountinfo mi;
-	while (*mountinfo) {
-		size_t len = strcspn(mountinfo, "\n");
-		snprintf(line, sizeof line, "%.*s",
-			 (int)(len < sizeof line ? len : sizeof line - 1), mountinfo);
-		mountinfo += len + (mountinfo[len] == '\n');
-		/* of two at the same place the later one is on top */
-		if (vt_mountinfo_parse(&mi, line) != 0 || !vt_path_within(path, mi.dir) ||
-		    strlen(mi.dir) < best)
+	VT_MOUNT_EACH (m, mounts) {
+		const char *dir = mnt_fs_get_target(m.fs);
+		if (!vt_path_within(path, dir) || strlen(dir) < best)
 			continue;
-		best = strlen(mi.dir);
-		snprintf(type, HOST_TYPE_MAX, "%.*s", HOST_TYPE_MAX - 1, mi.type);
-		*no_barrier = has_option(line, "nobarrier") || has_option(line, "barrier=0");
+		best = strlen(dir);
+		g_strlcpy(type, mnt_fs_get_fstype(m.fs), HOST_TYPE_MAX);
+		*no_barrier = lacks_barriers(m.fs);
 	}
 	return best > 0;
+}
+
+const char *host_mounted_at(vt_mount_table *mounts, dev_t device)
+{
+	VT_MOUNT_EACH (m, mounts)
+		if (mnt_fs_get_devno(m.fs) == device)
+			return mnt_fs_get_target(m.fs);
+	return NULL;
 }
 
 /* ---- nftables -------------------------------------------------------------------------------- */

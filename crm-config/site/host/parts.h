@@ -3,9 +3,11 @@
 #ifndef VMTWIN_CRM_CONFIG_SITE_HOST_PARTS_H
 #define VMTWIN_CRM_CONFIG_SITE_HOST_PARTS_H
 
+#include <glib.h>
 #include <netinet/in.h>
 #include <sys/socket.h>
 
+#include "base/mounts/table.h"
 #include "base/text/advice.h"
 #include "base/os/distribution.h"
 #include "vm/files/image.h"
@@ -288,10 +290,10 @@ int host_capabilities_parse(struct host_facts *facts, const char *xml, const cha
  */
 bool host_nft_filters(const char *ruleset);
 /*
- * Finds the mount that holds path in the text of mountinfo(5). Stores its file system type, and
- * whether an option disables barriers. Returns false if there is no such mount.
+ * Finds the mount that holds path. Stores its file system type, and whether an option disables
+ * barriers. Returns false if there is no such mount.
  */
-bool host_mount_of(const char *mountinfo, const char *path, char type[HOST_TYPE_MAX],
+bool host_mount_of(vt_mount_table *mounts, const char *path, char type[HOST_TYPE_MAX],
 		   bool *no_barrier);
 /* Parses the output of `drbdsetup status --verbose` (DRBD 8.4 or 9) into d's resources. */
 void host_status_parse(struct host_drbd *d, const char *text);
@@ -302,8 +304,8 @@ void host_status_parse(struct host_drbd *d, const char *text);
 enum host_meta host_meta_of(const uint8_t block[HOST_META_BYTES]);
 /* Returns true if swaps, the text of /proc/swaps, lists the device. */
 bool host_is_swap(const char *swaps, const char *device);
-/* Writes the device's mount point, by the text of mountinfo(5), to out. Returns false if none. */
-bool host_mounted_at(const char *mountinfo, unsigned major, unsigned minor, char *out, size_t cap);
+/* Returns the device's mount point, which belongs to the table, or NULL if it has none. */
+const char *host_mounted_at(vt_mount_table *mounts, dev_t device);
 /* Copies to out the first non-empty line of drbdadm's errors that is not from modinfo, or "". */
 void host_first_drbdadm_error(const char *text, char *out, size_t cap);
 /* Sorts values in place and returns their median, or 0 if count is 0. */

@@ -13,7 +13,7 @@
 #include "base/process/child.h"
 #include "base/files/dir.h"
 #include "base/mounts/mount.h"
-#include "base/mounts/mountinfo.h"
+#include "base/mounts/table.h"
 #include "protocol/ipc/ask_worker.h"
 #include "protocol/ipc/client.h"
 #include "vm/running/qemu_proc.h"
@@ -74,21 +74,12 @@ static long mount_of(pid_t pid, int fd)
 }
 
 /* A mount that was taken away is no longer listed, so it may have been one of ours. */
-static bool may_be_ours(FILE *mounts, long id)
+static bool may_be_ours(vt_mount_table *mounts, long id)
 {
-	struct vt_mountinfo mount;
-	char *line = NULL;
-	size_t cap = 0;
-	bool ours = true;
-	rewind(mounts);
-	while (getline(&line, &cap, mounts) > 0)
-		if (strtol(line, NULL, 10) == id) {
-			ours = vt_mountinfo_parse(&mount, line) == 0 &&
-			       strcmp(mount.type, VT_FUSE_SUBTYPE) == 0;
-			break;
-		}
-	free(line);
-	return ours;
+	VT_MOUNT_EACH (m, mounts)
+		if (mnt_fs_get_id(m.fs) == id)
+			return strcmp(mnt_fs_get_fstype(m.fs), VT_FUSE_SUBTYPE) == 0;
+	return true;
 }
 
 /*
@@ -100,7 +91,7 @@ static unsigned find_files(pid_t pid, char files[FILES_MAX][PROC_PATH])
 	char path[PROC_PATH], first;
 	unsigned count = 0;
 	snprintf(path, sizeof path, "/proc/%d/mountinfo", (int)pid);
-	FILE *mounts = fopen(path, "re");
+	g_autoptr(vt_mount_table) mounts = mnt_new_table_from_file(path);
 	snprintf(path, sizeof path, "/proc/%d/fd", (int)pid);
 	if (!mounts)
 		return 0;
@@ -110,7 +101,6 @@ static unsigned find_files(pid_t pid, char files[FILES_MAX][PROC_PATH])
 		    first == '/' && may_be_ours(mounts, mount_of(pid, fd)))
 			snprintf(files[count++], PROC_PATH, "/proc/%d/fd/%d", (int)pid, fd);
 	}
-	fclose(mounts);
 	return count;
 }
 

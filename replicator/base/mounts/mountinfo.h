@@ -1,7 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Parses one line of /proc/PID/mountinfo (proc(5)). Does no I/O. */
-#ifndef VMTWIN_BASE_OS_MOUNTINFO_H
-#define VMTWIN_BASE_OS_MOUNTINFO_H
+/*
+ * Parses one line of /proc/PID/mountinfo (proc(5)), for the files that the worker or vmtwind links.
+ * All others use libmount (table.h). Does no I/O.
+ */
+#ifndef VMTWIN_BASE_MOUNTS_MOUNTINFO_H
+#define VMTWIN_BASE_MOUNTS_MOUNTINFO_H
 
 struct vt_mountinfo {
 	unsigned major, minor; /* of the file system's device */

@@ -14,7 +14,7 @@
 #include "base/process/child.h"
 #include "base/os/clock.h"
 #include "base/mounts/mount.h"
-#include "base/mounts/mountinfo.h"
+#include "base/mounts/table.h"
 #include "base/text/text.h"
 
 #define MOUNTS_VALID_MS 1000
@@ -24,72 +24,45 @@
 
 /* ---- which shares are mounted ---------------------------------------------------------------- */
 
-struct share {
-	struct share *next;
-	char type[sizeof((struct vt_mountinfo *)0)->type];
-	char dir[];
-};
-
-static bool is_share(const struct vt_mountinfo *mount)
+static bool is_share(struct libmnt_fs *mount)
 {
-	if (strcmp(mount->type, VT_FUSE_SUBTYPE) == 0 || strncmp(mount->dir, "/proc/", 6) == 0)
+	const char *type = mnt_fs_get_fstype(mount);
+	if (strcmp(type, VT_FUSE_SUBTYPE) == 0 ||
+	    g_str_has_prefix(mnt_fs_get_target(mount), "/proc/"))
 		return false;
-	return strncmp(mount->type, "fuse", 4) == 0 ||
-	       vt_word_in("nfs nfs4 cifs smb3 ceph ocfs2 gfs2 9p virtiofs afs lustre autofs",
-			  mount->type);
+	return g_str_has_prefix(type, "fuse") ||
+	       vt_word_in("nfs nfs4 cifs smb3 ceph ocfs2 gfs2 9p virtiofs afs lustre autofs", type);
 }
 
-/* Returns the list of mounted shares, with the one that was mounted last first. */
-static struct share *read_shares(void)
+static vt_mount_table *mounts(void)
 {
-	struct share *first = NULL;
-	struct vt_mountinfo mount;
-	char *line = NULL;
-	size_t size = 0;
-	FILE *list = fopen("/proc/self/mountinfo", "re");
-	while (list && getline(&line, &size, list) > 0) {
-		if (vt_mountinfo_parse(&mount, line) != 0 || !is_share(&mount))
-			continue;
-		struct share *share = malloc(sizeof *share + strlen(mount.dir) + 1);
-		if (!share)
-			break;
-		share->next = first;
-		memcpy(share->type, mount.type, sizeof share->type);
-		memcpy(share->dir, mount.dir, strlen(mount.dir) + 1);
-		first = share;
-	}
-	free(line);
-	if (list)
-		fclose(list);
-	return first;
-}
-
-static const struct share *shares(void)
-{
-	static struct share *first;
+	static vt_mount_table *table;
 	static uint64_t valid_until_ns;
 	if (vt_boottime_ns() < valid_until_ns)
-		return first;
-	for (struct share *next; first; first = next) {
-		next = first->next;
-		free(first);
-	}
-	first = read_shares();
+		return table;
+	mnt_unref_table(table);
+	table = mnt_new_table_from_file(VT_OWN_MOUNTS);
 	valid_until_ns = vt_boottime_in_ms(MOUNTS_VALID_MS);
-	return first;
+	return table;
 }
 
 const char *vt_share_at(const char *dir)
 {
-	for (const struct share *share = shares(); share; share = share->next)
-		if (strcmp(share->dir, dir) == 0)
-			return share->type;
-	return NULL;
+	vt_mount_table *table = mounts();
+	const char *type = NULL;
+	VT_MOUNT_EACH (m, table)
+		if (strcmp(mnt_fs_get_target(m.fs), dir) == 0 && is_share(m.fs))
+			type = mnt_fs_get_fstype(m.fs);
+	return type;
 }
 
 bool vt_has_shares(void)
 {
-	return shares() != NULL;
+	vt_mount_table *table = mounts();
+	VT_MOUNT_EACH (m, table)
+		if (is_share(m.fs))
+			return true;
+	return false;
 }
 
 /* ---- asking ---------------------------------------------------------------------------------- */

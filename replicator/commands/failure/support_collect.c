@@ -14,7 +14,8 @@
 #include <unistd.h>
 
 #include "base/conf/blank.h"
-#include "base/mounts/mountinfo.h"
+#include "base/files/dir.h"
+#include "base/mounts/table.h"
 #include "base/unit_paths.h"
 #include "base/process/spawn.h"
 #include "base/files/torn.h"
@@ -331,33 +332,17 @@ static void print_space(FILE *out, const char *path)
 		(unsigned long long)fs.f_favail);
 }
 
-static bool on_the_way(const char *dir, const char *path)
-{
-	size_t n = strlen(dir);
-	if (strcmp(dir, "/") == 0)
-		return true;
-	return strncmp(path, dir, n) == 0 && (path[n] == '/' || path[n] == '\0');
-}
-
 /* Prints only the mounts on which the unit lies, and the unit's own mount. */
 static void print_mounts(FILE *out, const struct vt_unitconf *conf)
 {
-	char *line = NULL, *copy = NULL;
-	size_t cap = 0;
-	struct vt_mountinfo mi;
-	FILE *f = fopen("/proc/self/mountinfo", "re");
-	while (f && getline(&line, &cap, f) > 0) {
-		free(copy);
-		copy = strdup(line);
-		if (!copy || vt_mountinfo_parse(&mi, line) < 0)
-			continue;
-		if (on_the_way(mi.dir, conf->store) || on_the_way(mi.dir, conf->directory))
-			fputs(copy, out);
+	g_autoptr(vt_mount_table) mounts = mnt_new_table_from_file(VT_OWN_MOUNTS);
+	VT_MOUNT_EACH (m, mounts) {
+		const char *dir = mnt_fs_get_target(m.fs);
+		if (vt_path_within(conf->store, dir) || vt_path_within(conf->directory, dir))
+			fprintf(out, "%s[%s] on %s type %s (%s)\n", mnt_fs_get_source(m.fs),
+				mnt_fs_get_root(m.fs), dir, mnt_fs_get_fstype(m.fs),
+				mnt_fs_get_options(m.fs));
 	}
-	free(line);
-	free(copy);
-	if (f)
-		fclose(f);
 }
 
 static int take_store(struct support_job *j)

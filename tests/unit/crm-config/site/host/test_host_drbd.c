@@ -496,8 +496,6 @@ static void test_disks(void **)
 {
 	static uint8_t block[HOST_META_BYTES];
 	static const uint8_t magic[] = {0x83, 0x74, 0x02, 0x6b};
-	static const char mounts[] = "rubbish\n3 1 253:4 / /srv/a\\040b rw - ext4 /dev/dm-4 rw\n";
-	char dir[16];
 	assert_int_equal(host_meta_of(block), HOST_META_NONE);
 	memcpy(block + 60, magic, sizeof magic);
 	assert_int_equal(host_meta_of(block), HOST_META_8);
@@ -507,9 +505,6 @@ static void test_disks(void **)
 	assert_int_equal(host_meta_of(block), HOST_META_9);
 	block[63] = 0x67; /* 8.0's and older */
 	assert_int_equal(host_meta_of(block), HOST_META_NONE);
-	assert_true(host_mounted_at(mounts, 253, 4, dir, sizeof dir));
-	assert_string_equal(dir, "/srv/a b");
-	assert_false(host_mounted_at(mounts, 253, 5, dir, sizeof dir));
 	assert_true(host_is_swap("Filename\tType\n/dev/dm-1 partition\t1\n", "/dev/dm-1"));
 	assert_false(host_is_swap("Filename\tType\n/dev/dm-11 partition\t1\n", "/dev/dm-1"));
 	assert_false(host_is_swap("Filename\tType\n", ""));

@@ -6,6 +6,7 @@
 #include <errno.h>
 #include <stdio.h>
 #include <stdlib.h>
+#include <sys/sysmacros.h>
 
 static void test_facts_round(void **)
 {
@@ -103,14 +104,8 @@ static void test_digest(void **)
 
 static void test_texts(void **)
 {
-	char version[HOST_VERSION_MAX], type[HOST_TYPE_MAX];
+	char version[HOST_VERSION_MAX];
 	uint32_t values[] = {5, 1, 9};
-	bool no_barrier;
-	static const char mounts[] = "1 0 8:1 / / rw - ext4 /dev/sda1 rw\n"
-				     "2 1 8:2 / /var/lib rw,nobarrier - xfs /dev/sda2 rw\n"
-				     "rubbish\n"
-				     "3 1 8:3 / /srv rw - ext4 /dev/sda3 rw,barrier=0\n"
-				     "4 1 0:4 / /srv rw - tmpfs tmpfs rw\n";
 	host_version_of("Pacemaker 2.1.5-4+deb12u1\nWritten by\n", version);
 	assert_string_equal(version, "2.1.5-4+deb12u1");
 	host_version_of("Corosync Cluster Engine, version '3.1.7'\nCopyright (c) 2006-2021",
@@ -124,13 +119,35 @@ static void test_texts(void **)
 	assert_false(host_version_at_least("5.9", 5, 10));
 	assert_int_equal(host_median(values, 3), 5);
 	assert_int_equal(host_median(values, 0), 0);
+}
+
+static void test_mounts(void **)
+{
+	char type[HOST_TYPE_MAX];
+	bool no_barrier;
+	char lines[] = "1 0 8:1 / / rw - ext4 /dev/sda1 rw\n"
+		       "2 1 8:2 / /var/lib rw,nobarrier - xfs /dev/sda2 rw\n"
+		       "rubbish\n"
+		       "3 1 8:3 / /srv rw - ext4 /dev/sda3 rw,barrier=0\n"
+		       "4 1 0:4 / /srv rw - tmpfs tmpfs rw\n"
+		       "5 1 253:4 / /srv/a\\040b rw - ext4 /dev/dm-4 rw,barrier=0\n"
+		       "6 1 8:4 / /home rw - ext4 /dev/sda4 rw,barrier=1\n";
+	g_autoptr(vt_mount_table) mounts = mnt_new_table();
+	assert_false(host_mount_of(mounts, "/", type, &no_barrier));
+	assert_false(host_mount_of(NULL, "/", type, &no_barrier));
+	FILE *in = fmemopen(lines, strlen(lines), "r");
+	assert_int_equal(mnt_table_parse_stream(mounts, in, "f"), 0);
+	fclose(in);
 	assert_true(host_mount_of(mounts, "/var/lib/x", type, &no_barrier) && no_barrier);
 	assert_string_equal(type, "xfs");
 	assert_true(host_mount_of(mounts, "/var/library", type, &no_barrier) && !no_barrier);
 	assert_string_equal(type, "ext4");
 	assert_true(host_mount_of(mounts, "/srv", type, &no_barrier) && !no_barrier);
 	assert_string_equal(type, "tmpfs");
-	assert_false(host_mount_of("", "/", type, &no_barrier));
+	assert_true(host_mount_of(mounts, "/srv/a b/c", type, &no_barrier) && no_barrier);
+	assert_true(host_mount_of(mounts, "/home", type, &no_barrier) && !no_barrier);
+	assert_string_equal(host_mounted_at(mounts, makedev(253, 4)), "/srv/a b");
+	assert_null(host_mounted_at(mounts, makedev(253, 5)));
 }
 
 static void test_filters(void **)
@@ -240,10 +257,15 @@ static void test_capabilities_xml(void **)
 int main(void)
 {
 	static const struct CMUnitTest tests[] = {
-	    cmocka_unit_test(test_facts_round), cmocka_unit_test(test_facts_bad),
-	    cmocka_unit_test(test_facts_full),	cmocka_unit_test(test_digest),
-	    cmocka_unit_test(test_texts),	cmocka_unit_test(test_filters),
-	    cmocka_unit_test(test_domain_xml),	cmocka_unit_test(test_capabilities_xml),
+	    cmocka_unit_test(test_facts_round),
+	    cmocka_unit_test(test_facts_bad),
+	    cmocka_unit_test(test_facts_full),
+	    cmocka_unit_test(test_digest),
+	    cmocka_unit_test(test_texts),
+	    cmocka_unit_test(test_mounts),
+	    cmocka_unit_test(test_filters),
+	    cmocka_unit_test(test_domain_xml),
+	    cmocka_unit_test(test_capabilities_xml),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }
