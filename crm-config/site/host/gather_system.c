@@ -200,15 +200,15 @@ int host_run(const char *program, const char *word1, const char *word2, char *ou
 static void inspect_filters(struct host_system *s)
 {
 	char state[64] = "";
-	char *rules = malloc(RULES_MAX);
+	g_autofree char *rules = g_malloc(RULES_MAX);
 	if (access("/usr/sbin/firewalld", X_OK) == 0) {
 		int code =
 		    host_run("/usr/bin/systemctl", "is-active", "firewalld", state, sizeof state);
 		s->firewalld = code == 0 ? TRISTATE_YES : TRISTATE_NO;
 	}
-	if (rules && host_run("/usr/sbin/nft", "list", "ruleset", rules, RULES_MAX) == 0)
-		s->nft_filters = host_nft_filters(rules) ? TRISTATE_YES : TRISTATE_NO;
-	free(rules);
+	/* -t leaves out the elements of sets, of which a list of blocked addresses has many. */
+	if (host_run("/usr/sbin/nft", "-jt", "list ruleset", rules, RULES_MAX) == 0)
+		s->nft_filters = host_nft_filters(rules);
 }
 
 /* ---- versions and digests -------------------------------------------------------------------- */

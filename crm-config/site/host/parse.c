@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* Parses versions, mount tables, nftables rules and shell assignments. Does no I/O. */
+/* Parses versions and shell assignments, and searches tables of mounts. Does no I/O. */
 #include <ctype.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -7,10 +7,6 @@
 
 #include "base/files/dir.h"
 #include "crm-config/site/host/parts.h"
-
-#define CHAINS_MAX 256
-#define CHAIN_NAME_MAX 64
-#define LINE_BYTES 1024
 
 static int by_value(const void *a, const void *b)
 {
@@ -80,103 +76,7 @@ const char *host_mounted_at(vt_mount_table *mounts, dev_t device)
 	return NULL;
 }
 
-/* ---- nftables -------------------------------------------------------------------------------- */
-
-struct chain {
-	char table[CHAIN_NAME_MAX], name[CHAIN_NAME_MAX];
-	bool reached; /* a packet that comes in may get here */
-};
-
-struct ruleset {
-	unsigned count;
-	struct chain chain[CHAINS_MAX];
-};
-
-static struct chain *find(struct ruleset *r, const char *table, const char *name)
-{
-	for (unsigned i = 0; i < r->count; i++)
-		if (strcmp(r->chain[i].table, table) == 0 && strcmp(r->chain[i].name, name) == 0)
-			return &r->chain[i];
-	if (r->count == CHAINS_MAX)
-		return NULL;
-	struct chain *c = &r->chain[r->count++];
-	snprintf(c->table, sizeof c->table, "%s", table);
-	snprintf(c->name, sizeof c->name, "%s", name);
-	c->reached = false;
-	return c;
-}
-
-static bool has_word(const char *line, const char *word)
-{
-	size_t n = strlen(word);
-	for (const char *at = strstr(line, word); at; at = strstr(at + 1, word))
-		if ((at == line || strchr(" \t", at[-1])) && strchr(" ;}", at[n] ? at[n] : ' '))
-			return true;
-	return false;
-}
-
-/*
- * Handles a rule of a chain that incoming packets reach, and marks the chain that it jumps to as
- * reached. Returns true if the rule drops or rejects.
- */
-static bool take_rule(struct ruleset *r, const struct chain *c, const char *line, bool *changed)
-{
-	static const char *const verbs[] = {"jump ", "goto "};
-	for (int i = 0; i < 2; i++) {
-		char name[CHAIN_NAME_MAX];
-		const char *at = strstr(line, verbs[i]);
-		if (!at || sscanf(at + 5, "%63s", name) != 1)
-			continue;
-		struct chain *to = find(r, c->table, name);
-		*changed = *changed || (to && !to->reached);
-		if (to)
-			to->reached = true;
-	}
-	return has_word(line, "drop") || has_word(line, "reject") || strstr(line, "reject with");
-}
-
-/*
- * Parses one line, and keeps the current table and chain. Returns true if it filters incoming
- * packets.
- */
-static bool take_line(struct ruleset *r, const char *line, char table[CHAIN_NAME_MAX],
-		      struct chain **in, bool *changed)
-{
-	char family[16], name[CHAIN_NAME_MAX];
-	if (sscanf(line, " table %15s %47s", family, name) == 2) {
-		snprintf(table, CHAIN_NAME_MAX, "%s %.47s", family, name);
-		*in = NULL;
-	} else if (sscanf(line, " chain %63s", name) == 1) {
-		*in = find(r, table, name);
-	} else if (*in) {
-		const char *hook = strstr(line, "hook input");
-		if (hook && !(*in)->reached)
-			(*in)->reached = *changed = true;
-		return (*in)->reached && take_rule(r, *in, line, changed);
-	}
-	return false;
-}
-
-bool host_nft_filters(const char *ruleset)
-{
-	struct ruleset r = {.count = 0};
-	bool changed = true;
-	/* Repeat while jumps reach further chains. That happens at most once for each chain. */
-	for (unsigned round = 0; changed && round <= CHAINS_MAX; round++) {
-		char table[CHAIN_NAME_MAX] = "", line[LINE_BYTES];
-		struct chain *in = NULL;
-		changed = false;
-		for (const char *at = ruleset; *at;) {
-			size_t len = strcspn(at, "\n");
-			snprintf(line, sizeof line, "%.*s",
-				 (int)(len < sizeof line ? len : sizeof line - 1), at);
-			at += len + (at[len] == '\n');
-			if (take_line(&r, line, table, &in, &changed))
-				return true;
-		}
-	}
-	return false;
-}
+/* ---- shell scripts --------------------------------------------------------------------------- */
 
 bool host_script_sets(const char *text, const char *variable, const char *value, bool before)
 {

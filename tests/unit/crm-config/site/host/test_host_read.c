@@ -150,30 +150,42 @@ static void test_mounts(void **)
 	assert_null(host_mounted_at(mounts, makedev(253, 5)));
 }
 
+/* The listings are from nft 1.0.6, and are the fuzzer's seeds too. */
 static void test_filters(void **)
 {
-	assert_false(host_nft_filters(""));
-	assert_true(host_nft_filters("table inet filter {\n\tchain input {\n\t\ttype filter hook "
-				     "input priority 0; policy drop;\n\t}\n}\n"));
-	assert_false(host_nft_filters("table inet filter {\n\tchain input {\n\t\ttype filter hook "
-				      "input priority 0; policy accept;\n\t}\n}\n"));
-	/* what libvirt makes: rejects what is forwarded, accepts what comes in */
-	assert_false(host_nft_filters(
-	    "table ip filter {\n\tchain LIBVIRT_FWI {\n\t\toifname \"virbr0\" counter reject\n\t}\n"
-	    "\tchain LIBVIRT_INP {\n\t\tudp dport 53 counter accept\n\t}\n"
-	    "\tchain INPUT {\n\t\ttype filter hook input priority filter; policy accept;\n\t\tjump "
-	    "LIBVIRT_INP\n\t}\n"
-	    "\tchain FORWARD {\n\t\ttype filter hook forward priority filter; policy "
-	    "accept;\n\t\tjump LIBVIRT_FWI\n\t}\n}\n"));
-	/* two jumps away, the chains in an order that needs more than one look */
-	assert_true(host_nft_filters(
-	    "table inet f {\n\tchain c {\n\t\treject with icmpx admin-prohibited\n\t}\n"
-	    "\tchain b {\n\t\tgoto c\n\t}\n"
-	    "\tchain a {\n\t\ttype filter hook input priority 0; policy accept;\n\t\tip saddr "
-	    "10.0.0.0/8 jump b\n\t}\n}\n"));
-	assert_false(host_nft_filters(
-	    "table inet f {\n\tchain c {\n\t\tdrop\n\t}\n}\ntable inet g {\n\tchain a {\n\t\ttype "
-	    "filter hook input priority 0; policy accept;\n\t\tjump c\n\t}\n}\n"));
+	static const struct {
+		const char *listing;
+		enum tristate filters;
+	} cases[] = {
+	    {"empty", TRISTATE_NO},
+	    {"policy-drop", TRISTATE_YES},
+	    {"policy-accept", TRISTATE_NO},
+	    /* what libvirt makes: rejects what is forwarded, accepts what comes in */
+	    {"libvirt", TRISTATE_NO},
+	    {"iptables-reject", TRISTATE_YES},
+	    {"iptables-drop", TRISTATE_YES},
+	    /* the chains are in an order that needs more than one look */
+	    {"two-jumps", TRISTATE_YES},
+	    {"other-table", TRISTATE_NO},
+	    {"vmap-drop", TRISTATE_YES},
+	    {"vmap-accept", TRISTATE_NO},
+	    {"named-vmap", TRISTATE_YES},
+	    {"unnamed-chain", TRISTATE_YES},
+	    /* in the manner of firewalld: a map chooses the chain of the interface's zone */
+	    {"zones", TRISTATE_YES},
+	};
+	for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
+		g_autofree char *path =
+		    g_strconcat("tests/fuzz/corpus/facts/nft-", cases[i].listing, NULL);
+		g_autofree char *text = NULL;
+		assert_true(g_file_get_contents(path, &text, NULL, NULL));
+		if (host_nft_filters(text) != cases[i].filters)
+			fail_msg("%s is misjudged", path);
+		text[strlen(text) / 2] = '\0';
+		assert_int_equal(host_nft_filters(text), TRISTATE_UNKNOWN);
+	}
+	assert_int_equal(host_nft_filters(""), TRISTATE_UNKNOWN);
+	assert_int_equal(host_nft_filters("{}"), TRISTATE_UNKNOWN);
 }
 
 static void test_domain_xml(void **)
