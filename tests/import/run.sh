@@ -132,6 +132,9 @@ test_limits() {
 	imports 2 "the outermost element is <" "$big"
 	{ printf '<safe><' && head -c 70 /dev/zero | tr '\0' s && echo '/></safe>'; } >"$big"
 	imports 2 "a name is longer than 63 bytes" "$big"
+	# not among the cases, because some releases of libxml2 print a line of their own
+	echo "<!DOCTYPE safe [<!ENTITY lt 'x'>]><safe/>" >"$big"
+	imports 2 "the DOCTYPE declares something" "$big"
 	head -c 200000 /dev/zero | tr '\0' '<' >"$big"
 	imports 2 "not well-formed XML" "$big"
 	head -c 20000 /dev/urandom >"$big"

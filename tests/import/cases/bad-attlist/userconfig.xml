@@ -1,0 +1,4 @@
+<!DOCTYPE safe [
+<!ATTLIST safe a CDATA 'x'>
+]>
+<safe/>

@@ -1,0 +1,4 @@
+<!DOCTYPE safe [
+<!NOTATION n SYSTEM 'x'>
+]>
+<safe/>
