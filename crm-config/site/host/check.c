@@ -36,12 +36,11 @@ static const struct need {
 
 static void check_own_versions(const struct host_audit *j)
 {
-	char fine[400] = "";
+	g_autoptr(GString) fine = g_string_new("");
 	for (size_t i = 0; i < sizeof needs / sizeof needs[0]; i++) {
 		const struct need *n = &needs[i];
 		const char *version = j->host->own.version[n->program],
 			   *name = host_program_name(n->program);
-		size_t len = strlen(fine);
 		if (!version[0] && n->program != HOST_LIBVIRT && n->program != HOST_QEMU)
 			report_finding(j->out, FINDING_ERROR,
 				       "version of %s: none was found; install it", name);
@@ -52,11 +51,11 @@ static void check_own_versions(const struct host_audit *j)
 				       "version of %s = %s, at least %u.%u is needed; %s", name,
 				       version, n->major, n->minor, n->what);
 		else
-			snprintf(fine + len, sizeof fine - len, "%s%s %s", len ? ", " : "", name,
-				 version);
+			g_string_append_printf(fine, "%s%s %s", fine->len ? ", " : "", name,
+					       version);
 	}
-	if (fine[0])
-		report_finding(j->out, FINDING_OK, "versions: %s", fine);
+	if (fine->len > 0)
+		report_finding(j->out, FINDING_OK, "versions: %s", fine->str);
 }
 
 static void check_vmtwind(const struct host_audit *j)
@@ -239,10 +238,9 @@ static void check_started(const struct host_audit *j)
 	static const char *const names[] = {[HOST_S_COROSYNC] = "corosync",
 					    [HOST_S_PACEMAKER] = "pacemaker",
 					    [HOST_S_VMTWIND] = "vmtwind"};
-	char fine[100] = "";
+	g_autoptr(GString) fine = g_string_new("");
 	int last = host_has_mirror(j->f) ? HOST_S_VMTWIND : HOST_S_PACEMAKER;
 	for (int i = HOST_S_COROSYNC; i <= last; i++) {
-		size_t len = strlen(fine);
 		switch (j->host->system.boot[i]) {
 		case HOST_BOOT_ABSENT:
 			report_finding(j->out, FINDING_ERROR,
@@ -258,14 +256,14 @@ static void check_started(const struct host_audit *j)
 				       names[i], names[i]);
 			break;
 		case HOST_BOOT_ON:
-			snprintf(fine + len, sizeof fine - len, "%s%s", len ? ", " : "", names[i]);
+			g_string_append_printf(fine, "%s%s", fine->len ? ", " : "", names[i]);
 			break;
 		case HOST_BOOT_UNKNOWN:
 			break;
 		}
 	}
-	if (fine[0])
-		report_finding(j->out, FINDING_OK, "started at boot: %s", fine);
+	if (fine->len > 0)
+		report_finding(j->out, FINDING_OK, "started at boot: %s", fine->str);
 }
 
 void host_check_boot(const struct host_audit *j)
@@ -342,25 +340,25 @@ void host_check_security(const struct host_audit *j)
 static void compare_keys(const struct host_audit *j, const char *unit, char *keys)
 {
 	const char *peer = j->peer->facts->host;
-	char wrong[512] = "", *rest = NULL;
+	g_autoptr(GString) wrong = g_string_new("");
+	char *rest = NULL;
 	for (char *name = strtok_r(keys, ",", &rest); name; name = strtok_r(NULL, ",", &rest)) {
 		name += strspn(name, " ");
 		const struct vt_key *key = vt_unit_key(name);
-		size_t len = strlen(wrong);
 		if (key && key->may_differ)
 			report_finding(j->out, FINDING_WARNING,
 				       "unit file of %s: `%s` is different on %s. %s. Run `vmtwin "
 				       "set %s %s=VALUE` with the value that you want",
 				       unit, name, peer, key->may_differ, unit, name);
 		else
-			snprintf(wrong + len, sizeof wrong - len, "%s%s", len ? ", " : "", name);
+			g_string_append_printf(wrong, "%s%s", wrong->len ? ", " : "", name);
 	}
-	if (wrong[0])
+	if (wrong->len > 0)
 		report_finding(j->out, FINDING_ERROR,
 			       "unit file of %s: not the same on %s, in %s; give the right values "
 			       "to `vmtwin set`, or edit the wrong file if that command cannot "
 			       "change them",
-			       unit, peer, wrong);
+			       unit, peer, wrong->str);
 }
 
 /* Either host may be the secondary tonight. */

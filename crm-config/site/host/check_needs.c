@@ -483,22 +483,21 @@ static void check_need(const struct subject *s, const struct host_need *n)
 /* Lists the needs that are met, by short names such as "NVRAM, firmware, bridge br0". */
 static void report_ok(const struct subject *s)
 {
-	char fine[400] = "";
+	g_autoptr(GString) fine = g_string_new("");
 	for (unsigned i = 0; i < s->d->needs; i++) {
 		const struct host_need *n = &s->d->need[i];
 		const char *noun = rows[n->kind].noun;
-		size_t len = strlen(fine);
 		bool named = rows[n->kind].list;
 		if (n->kind == DEF_TEMPLATE || (n->here == TRISTATE_UNKNOWN && !in_directory(s, n)))
 			continue;
-		if (named || !strstr(fine, noun))
-			snprintf(fine + len, sizeof fine - len, "%s%s%s%.40s", len ? ", " : "",
-				 noun, named ? " " : "", named ? n->name : "");
+		if (named || !strstr(fine->str, noun))
+			g_string_append_printf(fine, "%s%s%s%.40s", fine->len ? ", " : "", noun,
+					       named ? " " : "", named ? n->name : "");
 	}
-	if (fine[0])
+	if (fine->len > 0)
 		report_finding(s->j->out, FINDING_OK,
 			       "domain %s has everything else that it needs: %s", s->u->domain,
-			       fine);
+			       fine->str);
 }
 
 void host_check_needs(const struct host_audit *j, const struct vt_unitconf *u,

@@ -238,13 +238,12 @@ void host_check_ports(const struct host_audit *j)
 	const struct host_system *s = &j->host->system;
 	bool filtered = s->firewalld == TRISTATE_YES || s->nft_filters == TRISTATE_YES,
 	     doubt = false;
-	char ports[300] = "", nft[300] = "";
+	g_autoptr(GString) ports = g_string_new("");
+	g_autoptr(GString) nft = g_string_new("");
 	for (unsigned i = 0; i < host_units(j->f); i++) {
-		size_t len = strlen(ports), nft_len = strlen(nft);
 		check_port(j, i, filtered);
-		snprintf(ports + len, sizeof ports - len, " --add-port=%u/tcp", j->f->unit[i].port);
-		snprintf(nft + nft_len, sizeof nft - nft_len, "%s%u", nft_len ? ", " : "",
-			 j->f->unit[i].port);
+		g_string_append_printf(ports, " --add-port=%u/tcp", j->f->unit[i].port);
+		g_string_append_printf(nft, ", %u", j->f->unit[i].port);
 		doubt = doubt || j->host->cluster.link_up[i] != TRISTATE_YES;
 	}
 	if (!filtered || !doubt)
@@ -254,12 +253,12 @@ void host_check_ports(const struct host_audit *j)
 			       "firewalld is running on this host; if this is not done yet: "
 			       "`firewall-cmd --permanent --add-service=high-availability%s && "
 			       "firewall-cmd --reload`",
-			       ports);
+			       ports->str);
 	else
 		report_finding(j->out, FINDING_WARNING,
 			       "nftables drops some incoming packets on this host; if this is not "
 			       "done yet: `nft insert rule inet filter input udp dport 5405-5412 "
 			       "accept`, `nft insert rule inet filter input tcp dport { 2224, "
-			       "3121, 5403, %s } accept`, and in /etc/nftables.conf",
-			       nft);
+			       "3121, 5403%s } accept`, and in /etc/nftables.conf",
+			       nft->str);
 }

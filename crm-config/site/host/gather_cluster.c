@@ -5,7 +5,6 @@
 #include <corosync/cmap.h>
 #include <errno.h>
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include "base/files/read_file.h"
@@ -89,14 +88,13 @@ static void inspect_package(struct host_cluster *c)
 void host_ask_cluster(const struct host_ask *a, [[maybe_unused]] unsigned number)
 {
 	cmap_handle_t map;
-	struct vt_kv *reply = calloc(1, sizeof *reply);
+	g_autofree struct vt_kv *reply = g_new0(struct vt_kv, 1);
 	bool runs = cmap_initialize(&map) == CS_OK;
 	a->host->cluster.corosync = runs ? TRISTATE_YES : TRISTATE_NO;
 	if (runs)
 		cmap_finalize(map);
 	long from = 0;
-	for (int i = 0; reply && from >= 0 && i < ROUNDS_MAX; i++)
+	for (int i = 0; from >= 0 && i < ROUNDS_MAX; i++)
 		from = take_status(a, from, reply);
-	free(reply);
 	inspect_package(&a->host->cluster);
 }

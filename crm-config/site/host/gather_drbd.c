@@ -110,14 +110,11 @@ static void ask_drbdadm(struct host_volume *v, const char *unit)
 /* Stores the file's hash in out. Returns 0, or a positive errno. */
 static int hash_file(const char *path, size_t cap, char out[VT_HASH_MAX])
 {
-	char *text = malloc(cap);
+	g_autofree char *text = g_malloc(cap);
 	struct vt_fail fail = {.code = 0};
-	if (!text)
-		return ENOMEM;
 	int rc = vt_read_file(path, text, cap, &fail);
 	if (rc == 0)
 		vt_digest_text(text, out);
-	free(text);
 	return -rc;
 }
 

@@ -44,9 +44,7 @@ struct host_libvirt {
 
 struct host_libvirt *host_libvirt_open(char *problem, size_t cap)
 {
-	struct host_libvirt *l = calloc(1, sizeof *l);
-	if (!l)
-		return NULL;
+	struct host_libvirt *l = g_new0(struct host_libvirt, 1);
 	l->may_ask_qemu = geteuid() == 0;
 	if (l->may_ask_qemu)
 		l->conn = vm_libvirt_open(VT_LIBVIRT_URI);
@@ -76,7 +74,7 @@ void host_libvirt_close(struct host_libvirt *l)
 	free(l->filter);
 	if (l->conn)
 		virConnectClose(l->conn);
-	free(l);
+	g_free(l);
 }
 
 bool host_libvirt_lives(const struct host_libvirt *l)
@@ -132,7 +130,7 @@ void host_libvirt_domain(struct host_libvirt *l, const char *name, struct host_d
 static void take_forwarding(virNetworkPtr net, const struct def_vm *def, struct host_domain *d,
 			    struct host_need *n)
 {
-	char *xml = virNetworkGetXMLDesc(net, 0);
+	g_autofree char *xml = virNetworkGetXMLDesc(net, 0);
 	xmlDoc *doc = xml ? vt_xml_read(xml) : NULL;
 	const xmlNode *root = doc ? xmlDocGetRootElement(doc) : NULL,
 		      *forward = vt_xml_child(root, "forward");
@@ -150,7 +148,6 @@ static void take_forwarding(virNetworkPtr net, const struct def_vm *def, struct 
 		host_doubt_add(d, def, "network/forward/address",
 			       "hands out the host's PCI devices");
 	xmlFreeDoc(doc);
-	free(xml);
 }
 
 static void ask_network(struct host_libvirt *l, const struct def_vm *def, struct host_domain *d,
@@ -205,25 +202,23 @@ static void ask_secret(struct host_libvirt *l, struct host_need *n)
 		vt_xml_copy(n->uuid, sizeof n->uuid, uuid);
 		n->here = TRISTATE_YES;
 		n->active = has_value(uuid);
-		char *xml = NULL;
+		g_autofree char *xml = NULL;
 		if (n->active == TRISTATE_NO)
 			xml = virSecretGetXMLDesc(l->secret[i], 0);
 		n->is_private = xml && strstr(xml, "private='yes'");
-		free(xml);
 	}
 }
 
 /* A filter may be made of others. */
 static void take_filters(virNWFilterPtr filter, struct host_domain *d)
 {
-	char *xml = virNWFilterGetXMLDesc(filter, 0);
+	g_autofree char *xml = virNWFilterGetXMLDesc(filter, 0);
 	xmlDoc *doc = xml ? vt_xml_read(xml) : NULL;
 	const xmlNode *root = doc ? xmlDocGetRootElement(doc) : NULL;
 	for (const xmlNode *n = root ? root->children : NULL; n; n = n->next)
 		if (vt_xml_is(n, "filterref"))
 			host_need_add(d, DEF_FILTER, "", vt_xml_attr(n, "filter"));
 	xmlFreeDoc(doc);
-	free(xml);
 }
 
 static void ask_filter(struct host_libvirt *l, struct host_domain *d, struct host_need *n)
@@ -250,9 +245,8 @@ static void ask_pool(const struct host_libvirt *l, struct host_need *n)
 	n->active = tristate_of(virStoragePoolIsActive(pool));
 	if (virStoragePoolGetAutostart(pool, &at_boot) == 0)
 		n->at_boot = tristate_of(at_boot);
-	char *xml = virStoragePoolGetXMLDesc(pool, 0);
+	g_autofree char *xml = virStoragePoolGetXMLDesc(pool, 0);
 	n->directory = xml && strncmp(xml, "<pool type='dir'", 16) == 0;
-	free(xml);
 	virStoragePoolFree(pool);
 }
 
@@ -290,15 +284,15 @@ static const struct machine *ask_machine(struct host_libvirt *l, const struct de
 	for (unsigned i = 0; i < l->machines; i++)
 		if (strcmp(l->machine[i].key, new.key) == 0)
 			return &l->machine[i];
-	char *xml = virConnectGetDomainCapabilities(l->conn, or_null(m->emulator), or_null(m->arch),
-						    or_null(m->machine), or_null(m->type), 0);
+	g_autofree char *xml =
+	    virConnectGetDomainCapabilities(l->conn, or_null(m->emulator), or_null(m->arch),
+					    or_null(m->machine), or_null(m->type), 0);
 	xmlDoc *doc = xml ? vt_xml_read(xml) : NULL;
 	if (doc)
 		new.efi = has_efi(xmlDocGetRootElement(doc));
 	else
 		vt_xml_copy(new.refusal, sizeof new.refusal, refusal());
 	xmlFreeDoc(doc);
-	free(xml);
 	l->machines += l->machines < MACHINES_MAX;
 	return memcpy(&l->machine[l->machines - 1], &new, sizeof new);
 }
@@ -389,13 +383,12 @@ static void version_text(unsigned long version, char out[HOST_VERSION_MAX])
 /* Writes the names of libvirt's active networks to out, or "none". */
 static void list_networks(virConnectPtr conn, char *out, size_t cap)
 {
-	virNetworkPtr *all = NULL;
+	g_autofree virNetworkPtr *all = NULL;
 	int count = virConnectListAllNetworks(conn, &all, VIR_CONNECT_LIST_NETWORKS_ACTIVE);
 	for (int i = 0; i < count; i++) {
 		host_word_add(out, cap, virNetworkGetName(all[i]));
 		virNetworkFree(all[i]);
 	}
-	free(all);
 	if (count >= 0 && !out[0])
 		snprintf(out, cap, "none");
 }
@@ -412,9 +405,8 @@ void host_libvirt_facts(struct host_libvirt *l, struct host_facts *own)
 	version = 0;
 	if (virConnectGetVersion(conn, &version) == 0 && version > 0)
 		version_text(version, own->version[HOST_QEMU]);
-	char *xml = virConnectGetCapabilities(conn);
+	g_autofree char *xml = virConnectGetCapabilities(conn);
 	if (xml && uname(&u) == 0)
 		host_capabilities_parse(own, xml, u.machine);
-	free(xml);
 	list_networks(conn, own->networks, sizeof own->networks);
 }

@@ -9,7 +9,6 @@
 #include <netinet/ip6.h>
 #include <netinet/ip_icmp.h>
 #include <poll.h>
-#include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
@@ -144,9 +143,8 @@ static void measure_size(struct host_path_facts *p, struct echo *e)
 void host_ping(struct host_path_facts *p, const struct host_address *own,
 	       const struct host_address *other)
 {
-	struct echo e = {.packet = malloc(PACKET_MAX), .fd = -1};
-	if (!e.packet)
-		return;
+	g_autofree void *packet = g_malloc(PACKET_MAX);
+	struct echo e = {.packet = packet, .fd = -1};
 	int rc = open_echo(&e, own, other);
 	if (rc < 0)
 		p->ping_error = -rc;
@@ -156,7 +154,6 @@ void host_ping(struct host_path_facts *p, const struct host_address *own,
 		measure_size(p, &e);
 	if (e.fd >= 0)
 		close(e.fd);
-	free(e.packet);
 }
 
 enum host_port host_try_port(const struct host_address *own, const struct host_address *other,

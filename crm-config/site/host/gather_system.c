@@ -7,7 +7,6 @@
 #include <fcntl.h>
 #include <shadow.h>
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
 #include <sys/timex.h>
@@ -251,9 +250,7 @@ void host_ask_digests(const struct host_ask *a)
 {
 	struct host_facts *own = &a->host->own;
 	char path[VT_PATH_MAX + VT_UNIT_NAME_MAX + 8];
-	char *text = malloc(VT_CONF_FILE_MAX);
-	if (!text)
-		return;
+	g_autofree char *text = g_malloc(VT_CONF_FILE_MAX);
 	if (read_text(a->corosync_path, text, VT_CONF_FILE_MAX))
 		vt_digest_text(text, own->corosync_conf);
 	digest_of(a->host_path, text, VT_CONF_FILE_MAX, own->vmtwind_conf);
@@ -263,5 +260,4 @@ void host_ask_digests(const struct host_ask *a)
 		if (u)
 			digest_of(path, text, VT_CONF_FILE_MAX, u->digest);
 	}
-	free(text);
 }

@@ -160,7 +160,8 @@ static bool has_dirty_layer(struct host_libvirt *l, const struct vt_unitconf *u)
 void host_inspect_domain(struct host_libvirt *l, const struct vt_unitconf *u, const char *config,
 			 struct host_domain *d)
 {
-	char path[HOST_DEFINITION_MAX], *persistent, *live;
+	char path[HOST_DEFINITION_MAX];
+	g_autofree char *persistent = NULL, *live = NULL;
 	struct vt_fail fail;
 	path_of(u, config, path);
 	host_libvirt_domain(l, u->domain, d, &persistent, &live);
@@ -192,8 +193,6 @@ void host_inspect_domain(struct host_libvirt *l, const struct vt_unitconf *u, co
 		d->has_dirty_layer = has_dirty_layer(l, u);
 	if (live)
 		vm_only_copy_query(host_libvirt_connection(l), u, &d->only_copy);
-	free(persistent);
-	free(live);
 	host_inspect_needs(u, d);
 }
 
@@ -201,8 +200,6 @@ void host_ask_vms(const struct host_ask *a, [[maybe_unused]] unsigned number)
 {
 	struct host_vms *v = &a->host->vms;
 	struct host_libvirt *l = host_libvirt_open(v->problem, sizeof v->problem);
-	if (!l)
-		return;
 	host_libvirt_facts(l, &a->host->own);
 	v->asked = true;
 	host_list_interfaces(a->host->own.interfaces, sizeof a->host->own.interfaces);

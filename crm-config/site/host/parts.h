@@ -159,8 +159,8 @@ void host_ask_vms(const struct host_ask *a, unsigned number);
 /* A connection to this host's libvirt. It caches answers, so that they serve all domains. */
 struct host_libvirt;
 /*
- * Connects to libvirt. Returns a handle for host_libvirt_close(), or NULL if memory runs out. A
- * handle is returned even if libvirt does not answer; problem then has the reason, else "".
+ * Connects to libvirt. Returns a handle for host_libvirt_close(), even if libvirt does not answer;
+ * problem then has the reason, else "".
  */
 struct host_libvirt *host_libvirt_open(char *problem, size_t cap);
 /* Closes the connection, and frees l with its cached answers. */

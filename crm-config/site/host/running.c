@@ -3,7 +3,6 @@
  * Finds where a running VM differs from its definition, since an edit takes effect only at the next
  * start. gather_needs.c locates its disks.
  */
-#include <stdlib.h>
 #include <string.h>
 
 #include "crm-config/site/host/parts.h"
@@ -43,12 +42,11 @@ static void add_live_cache(struct host_domain *d, const struct host_domain *live
 
 void host_domain_add_live(struct host_domain *d, const char *xml)
 {
-	struct host_domain *live = calloc(1, sizeof *live);
-	if (live && xml && host_domain_parse(live, xml, NULL) == 0) {
+	g_autofree struct host_domain *live = g_new0(struct host_domain, 1);
+	if (xml && host_domain_parse(live, xml, NULL) == 0) {
 		add_live_cache(d, live);
 		add_live_needs(d, live);
 	} else {
 		d->live_unknown = true;
 	}
-	free(live);
 }
