@@ -419,9 +419,7 @@ xmlDoc *config_cib_build(const struct config_model *m, const struct config_wante
 		xmlFreeNode(topology);
 	}
 	/* The caller learns of an invalid value when it checks the result. */
-	if (wanted->site && config_configure_fallback_fencing(doc, m, NULL) == -ENOMEM) {
-		xmlFreeDoc(doc);
-		return NULL;
-	}
+	if (wanted->site)
+		config_configure_fallback_fencing(doc, m, NULL);
 	return doc;
 }

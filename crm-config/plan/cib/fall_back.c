@@ -2,7 +2,7 @@
 #include "crm-config/plan/cib/fall_back.h"
 
 #include <errno.h>
-#include <stdlib.h>
+#include <glib.h>
 #include <strings.h>
 
 #include "crm-config/plan/cib/element.h"
@@ -103,16 +103,13 @@ int config_configure_fallback_fencing(xmlDoc *doc, const struct config_model *m,
 {
 	if (!m->site.has_file)
 		return 0;
-	struct config_cib *cib = malloc(sizeof *cib);
-	if (!cib)
-		return vt_fail(fail, -ENOMEM, "out of memory");
+	g_autofree struct config_cib *cib = g_new(struct config_cib, 1);
 	int rc = config_cib_read(cib, doc, "the new configuration", fail);
 	if (rc == 0)
 		preset_devices(doc, cib, m);
 	for (int host = 0; host < CONFIG_HOSTS && rc == 0 && config_model_uses_fence_vmtwin(m);
 	     host++)
 		rc = complete_levels(doc, cib, m->site.host[host], fail);
-	free(cib);
 	return rc;
 }
 

@@ -4,8 +4,8 @@
  * VM. obstacles.h finds which are needed.
  */
 #include <errno.h>
+#include <glib.h>
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include "crm-config/plan/cib/merge.h"
@@ -64,11 +64,9 @@ static bool add(xmlNode *constraints, const char *rsc, const char *role, const c
 /* Replaces the constraints of bare, which has none of ours, with the colocations that it needs. */
 static int find_needed(xmlDoc *bare, const char *const *copies, struct vt_fail *fail)
 {
-	struct config_cib *cib = malloc(sizeof *cib);
+	g_autofree struct config_cib *cib = g_new(struct config_cib, 1);
 	xmlNode *in = config_section(bare, "constraints");
-	int rc = -ENOMEM;
-	if (cib)
-		rc = config_cib_read(cib, bare, "the cluster's configuration", fail);
+	int rc = config_cib_read(cib, bare, "the cluster's configuration", fail);
 	while (in->children)
 		config_merge_drop(in->children);
 	for (unsigned i = 0; rc == 0 && i < cib->obstacles; i++) {
@@ -81,7 +79,6 @@ static int find_needed(xmlDoc *bare, const char *const *copies, struct vt_fail *
 		    (s->kind == CONFIG_OBSTACLE_OTHER_COPY && !add(in, copy, "Promoted", s->rsc)))
 			rc = -ENOMEM;
 	}
-	free(cib);
 	return rc;
 }
 

@@ -1,39 +1,26 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "crm-config/plan/cib/normal.h"
 
+#include <glib.h>
 #include <stdarg.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include "crm-config/plan/cib/cib.h"
 #include "base/conf/secret.h"
 
-#define LINE_MAX_BYTES 2048
-
-static void add_line(struct config_lines *l, const char *fmt, ...)
-    __attribute__((format(printf, 2, 3)));
-static void add_line(struct config_lines *l, const char *fmt, ...)
+static void add_line(GArray *l, const char *fmt, ...) __attribute__((format(printf, 2, 3)));
+static void add_line(GArray *l, const char *fmt, ...)
 {
-	char text[LINE_MAX_BYTES];
 	va_list ap;
 	va_start(ap, fmt);
-	vsnprintf(text, sizeof text, fmt, ap);
+	struct config_line line = {.text = g_strdup_vprintf(fmt, ap)};
 	va_end(ap);
-	if (l->count == l->room) {
-		unsigned room = l->room ? l->room * 2 : 64;
-		struct config_line *more = reallocarray(l->line, room, sizeof *more);
-		if (!more) {
-			l->failed = true;
-			return;
-		}
-		l->line = more;
-		l->room = room;
-	}
-	l->line[l->count] = (struct config_line){.text = strdup(text)};
-	if (l->line[l->count].text)
-		l->count++;
-	else
-		l->failed = true;
+	g_array_append_val(l, line);
+}
+
+static GArray *no_lines(void)
+{
+	return g_array_new(false, false, sizeof(struct config_line));
 }
 
 static int by_text(const void *a, const void *b)
@@ -41,24 +28,26 @@ static int by_text(const void *a, const void *b)
 	return strcmp(((const struct config_line *)a)->text, ((const struct config_line *)b)->text);
 }
 
-static struct config_lines sorted(struct config_lines l)
+/* Consumes l. */
+static struct config_lines sorted(GArray *l)
 {
-	if (l.count > 0)
-		qsort(l.line, l.count, sizeof *l.line, by_text);
-	return l;
+	struct config_lines lines = {.count = l->len};
+	g_array_sort(l, by_text);
+	lines.line = (void *)g_array_free(l, false);
+	return lines;
 }
 
 void config_lines_free(struct config_lines *l)
 {
 	for (unsigned i = 0; i < l->count; i++)
-		free(l->line[i].text);
-	free(l->line);
+		g_free(l->line[i].text);
+	g_free(l->line);
 	*l = (struct config_lines){};
 }
 
 bool config_lines_same(const struct config_lines *a, const struct config_lines *b)
 {
-	if (a->count != b->count || a->failed || b->failed)
+	if (a->count != b->count)
 		return false;
 	for (unsigned i = 0; i < a->count; i++)
 		if (by_text(&a->line[i], &b->line[i]) != 0)
@@ -126,95 +115,90 @@ static unsigned long ms_of(const char *text)
 
 /* ---- resources ------------------------------------------------------------------------------- */
 
-static void format_expressions(char *out, size_t cap, const xmlNode *rule)
+static char *expressions_of(const xmlNode *rule)
 {
-	size_t at = 0;
-	out[0] = '\0';
-	for (const xmlNode *n = rule->children; n && at < cap; n = n->next)
+	GString *out = g_string_new("");
+	for (const xmlNode *n = rule->children; n; n = n->next) {
+		const char *and = out->len ? " and " : "";
 		if (vt_xml_is(n, "expression"))
-			at += (size_t)snprintf(out + at, cap - at, "%s%s %s %s%s%s",
-					       at ? " and " : "", vt_xml_attr(n, "attribute"),
+			g_string_append_printf(out, "%s%s %s %s%s%s", and,
+					       vt_xml_attr(n, "attribute"),
 					       vt_xml_attr(n, "operation"), vt_xml_attr(n, "type"),
 					       vt_xml_attr(n, "type")[0] ? " " : "",
 					       vt_xml_attr(n, "value"));
 		else if (n->type == XML_ELEMENT_NODE)
-			at += (size_t)snprintf(out + at, cap - at, "%s%s %s", at ? " and " : "",
-					       n->name, vt_xml_attr(n, "id"));
-	if (strcmp(or (vt_xml_attr(rule, "boolean-op"), "and"), "and") != 0 && at < cap)
-		snprintf(out + at, cap - at, " (by %s)", vt_xml_attr(rule, "boolean-op"));
+			g_string_append_printf(out, "%s%s %s", and, n->name, vt_xml_attr(n, "id"));
+	}
+	if (strcmp(or (vt_xml_attr(rule, "boolean-op"), "and"), "and") != 0)
+		g_string_append_printf(out, " (by %s)", vt_xml_attr(rule, "boolean-op"));
+	return g_string_free(out, false);
 }
 
-/* Writes " where ... (set ID)" to out if the set has a rule, else "". */
-static void rule_of(char *out, size_t cap, const xmlNode *set)
+/* Appends " where ... (set ID)" if the set has a rule. */
+static void append_rule(GString *out, const xmlNode *set)
 {
-	char text[1024];
 	const xmlNode *rule = vt_xml_child(set, "rule");
-	out[0] = '\0';
 	if (!rule)
 		return;
-	format_expressions(text, sizeof text, rule);
-	snprintf(out, cap, " where %s (set %s)", text, vt_xml_attr(set, "id"));
+	g_autofree char *text = expressions_of(rule);
+	g_string_append_printf(out, " where %s (set %s)", text, vt_xml_attr(set, "id"));
 }
 
-static void describe_pair(struct config_lines *l, const xmlNode *owner, const char *word,
-			  const xmlNode *pair, const char *rule)
+static void describe_pair(GArray *l, const xmlNode *owner, const char *word, const xmlNode *pair)
 {
-	char head[LINE_MAX_BYTES];
 	const char *name = vt_xml_attr(pair, "name");
-	unsigned at = l->count;
-	int len = snprintf(head, sizeof head, "%s %s: %s %s=", owner->name,
-			   vt_xml_attr(owner, "id"), word, name);
-	add_line(l, "%s%s%s", head, vt_xml_attr(pair, "value"), rule);
-	if (l->count > at && vt_xml_is(pair->parent, "instance_attributes") && vt_is_secret(name))
-		l->line[at].secret_at = len;
+	struct config_line line = {};
+	GString *text = g_string_new("");
+	g_string_printf(text, "%s %s: %s %s=", owner->name, vt_xml_attr(owner, "id"), word, name);
+	if (vt_xml_is(pair->parent, "instance_attributes") && vt_is_secret(name))
+		line.secret_at = (int)text->len;
+	g_string_append(text, vt_xml_attr(pair, "value"));
+	append_rule(text, pair->parent);
+	line.text = g_string_free(text, false);
+	g_array_append_val(l, line);
 }
 
-static void describe_pairs(struct config_lines *l, const xmlNode *n, const char *kind,
-			   const char *word)
+static void describe_pairs(GArray *l, const xmlNode *n, const char *kind, const char *word)
 {
-	for (const xmlNode *in = n->children; in; in = in->next) {
-		char rule[1280] = "";
-		if (!vt_xml_is(in, kind))
-			continue;
-		rule_of(rule, sizeof rule, in);
-		for (const xmlNode *p = in->children; p; p = p->next)
+	for (const xmlNode *in = n->children; in; in = in->next)
+		for (const xmlNode *p = vt_xml_is(in, kind) ? in->children : NULL; p; p = p->next)
 			if (vt_xml_is(p, "nvpair"))
-				describe_pair(l, n, word, p, rule);
-	}
+				describe_pair(l, n, word, p);
 }
 
-static void describe_operation(struct config_lines *l, const char *rsc, const xmlNode *op)
+/* Appends " NAME=VALUE" for each attribute of n that is not among the words of described. */
+static void append_attributes(GString *out, const xmlNode *n, const char *described)
 {
-	char more[512] = "";
-	size_t at = 0;
-	for (const xmlAttr *a = op->properties; a; a = a->next) {
+	for (const xmlAttr *a = n->properties; a; a = a->next) {
 		const char *name = (const char *)a->name;
-		if (strcmp(name, "id") == 0 || strcmp(name, "name") == 0 ||
-		    strcmp(name, "interval") == 0 || strcmp(name, "timeout") == 0 ||
-		    strcmp(name, "role") == 0)
-			continue;
-		at += (size_t)snprintf(more + at, sizeof more - at, " %s=%s", name,
-				       vt_xml_attr(op, name));
-		if (at >= sizeof more)
-			break;
+		if (!vt_word_in(described, name))
+			g_string_append_printf(out, " %s=%s", name, vt_xml_attr(n, name));
 	}
-	const char *timeout = vt_xml_attr(op, "timeout"), *role = vt_xml_attr(op, "role");
-	unsigned long interval_ms = ms_of(vt_xml_attr(op, "interval")), timeout_ms = ms_of(timeout);
-	char every[48] = "", limit[32] = "by default";
-	if (interval_ms)
-		snprintf(every, sizeof every, " every %lu ms", interval_ms);
-	if (timeout[0])
-		snprintf(limit, sizeof limit, "%lu ms", timeout_ms);
-	/* Nested sets are described by their ids only. */
-	for (const xmlNode *in = op->children; in && at < sizeof more; in = in->next)
-		if (in->type == XML_ELEMENT_NODE)
-			at += (size_t)snprintf(more + at, sizeof more - at, " with %s %s", in->name,
-					       vt_xml_attr(in, "id"));
-	add_line(l, "primitive %s: op %s%s%s%s, timeout %s%s", rsc, vt_xml_attr(op, "name"), every,
-		 role[0] ? " as " : "", role[0] ? role_of(role) : "", limit, more);
 }
 
-static void describe_operations(struct config_lines *l, const xmlNode *prim)
+static void describe_operation(GArray *l, const char *rsc, const xmlNode *op)
+{
+	const char *timeout = vt_xml_attr(op, "timeout"), *role = vt_xml_attr(op, "role");
+	unsigned long interval_ms = ms_of(vt_xml_attr(op, "interval"));
+	g_autoptr(GString) text = g_string_new(vt_xml_attr(op, "name"));
+	if (interval_ms)
+		g_string_append_printf(text, " every %lu ms", interval_ms);
+	if (role[0])
+		g_string_append_printf(text, " as %s", role_of(role));
+	if (timeout[0])
+		g_string_append_printf(text, ", timeout %lu ms", ms_of(timeout));
+	else
+		g_string_append(text, ", timeout by default");
+	append_attributes(text, op, "id name interval timeout role");
+	/* Nested sets are described by their ids only. */
+	for (const xmlNode *in = op->children; in; in = in->next)
+		if (in->type == XML_ELEMENT_NODE)
+			g_string_append_printf(text, " with %s %s", in->name,
+					       vt_xml_attr(in, "id"));
+	add_line(l, "primitive %s: op %s", rsc, text->str);
+}
+
+static void describe_operations(GArray *l, const xmlNode *prim)
 {
 	const xmlNode *ops = vt_xml_child(prim, "operations");
 	for (const xmlNode *op = ops ? ops->children : NULL; op; op = op->next)
@@ -222,7 +206,7 @@ static void describe_operations(struct config_lines *l, const xmlNode *prim)
 			describe_operation(l, vt_xml_attr(prim, "id"), op);
 }
 
-static void describe_resource(struct config_lines *l, const xmlNode *n)
+static void describe_resource(GArray *l, const xmlNode *n)
 {
 	const char *id = vt_xml_attr(n, "id");
 	describe_pairs(l, n, "meta_attributes", "meta");
@@ -243,15 +227,14 @@ static void describe_resource(struct config_lines *l, const xmlNode *n)
 
 /* ---- constraints ----------------------------------------------------------------------------- */
 
-static void describe_location(struct config_lines *l, const xmlNode *n, const char *rest)
+static void describe_location(GArray *l, const xmlNode *n, const char *rest)
 {
-	char text[1024];
 	bool rules = false;
 	for (const xmlNode *rule = n->children; rule; rule = rule->next) {
 		if (!vt_xml_is(rule, "rule"))
 			continue;
 		rules = true;
-		format_expressions(text, sizeof text, rule);
+		g_autofree char *text = expressions_of(rule);
 		add_line(l, "location %s as %s: %s where %s%s", vt_xml_attr(n, "rsc"),
 			 role_of(or (vt_xml_attr(rule, "role"), vt_xml_attr(n, "role"))),
 			 or (vt_xml_attr(rule, "score"), vt_xml_attr(rule, "score-attribute")),
@@ -263,51 +246,36 @@ static void describe_location(struct config_lines *l, const xmlNode *n, const ch
 			 vt_xml_attr(n, "node"), rest);
 }
 
-/* Formats the members of a resource set as " (a b)", or "" if it has none. Returns out. */
-static const char *members_of(char *out, size_t cap, const xmlNode *set)
+/* Appends the members of a resource set as " (a b)", if it has any. */
+static void append_members(GString *out, const xmlNode *set)
 {
-	size_t at = 0;
-	out[0] = '\0';
-	for (const xmlNode *n = set->children; n && at < cap; n = n->next)
+	size_t before = out->len;
+	for (const xmlNode *n = set->children; n; n = n->next)
 		if (vt_xml_is(n, "resource_ref"))
-			at += (size_t)snprintf(out + at, cap - at, "%s%s", at ? " " : " (",
+			g_string_append_printf(out, "%s%s", out->len > before ? " " : " (",
 					       vt_xml_attr(n, "id"));
-	if (at > 0 && at < cap)
-		snprintf(out + at, cap - at, ")");
-	return out;
+	if (out->len > before)
+		g_string_append_c(out, ')');
 }
 
 /* Describes the constraint's remaining attributes and children, because they change its meaning. */
-static void rest_of(char *out, size_t cap, const xmlNode *n)
+static char *rest_of(const xmlNode *n)
 {
-	static const char *const described[] = {"id",	       "rsc",		"rsc-role",
-						"with-rsc",    "with-rsc-role", "score",
-						"first",       "then",		"first-action",
-						"then-action", "kind",		"symmetrical",
-						"node",	       "role"};
-	size_t at = 0;
-	out[0] = '\0';
-	for (const xmlAttr *a = n->properties; a && at < cap; a = a->next) {
-		bool known = false;
-		for (size_t i = 0; i < sizeof described / sizeof described[0]; i++)
-			known |= strcmp((const char *)a->name, described[i]) == 0;
-		if (!known)
-			at += (size_t)snprintf(out + at, cap - at, " %s=%s", a->name,
-					       vt_xml_attr(n, (const char *)a->name));
-	}
-	for (const xmlNode *c = n->children; c && at < cap; c = c->next) {
-		char members[LINE_MAX_BYTES / 2];
-		if (c->type == XML_ELEMENT_NODE && !vt_xml_is(c, "rule"))
-			at += (size_t)snprintf(out + at, cap - at, " with %s %s%s", c->name,
-					       vt_xml_attr(c, "id"),
-					       members_of(members, sizeof members, c));
-	}
+	GString *out = g_string_new("");
+	append_attributes(out, n,
+			  "id rsc rsc-role with-rsc with-rsc-role score first then first-action "
+			  "then-action kind symmetrical node role");
+	for (const xmlNode *c = n->children; c; c = c->next)
+		if (c->type == XML_ELEMENT_NODE && !vt_xml_is(c, "rule")) {
+			g_string_append_printf(out, " with %s %s", c->name, vt_xml_attr(c, "id"));
+			append_members(out, c);
+		}
+	return g_string_free(out, false);
 }
 
-static void describe_constraint(struct config_lines *l, const xmlNode *n)
+static void describe_constraint(GArray *l, const xmlNode *n)
 {
-	char rest[LINE_MAX_BYTES / 2];
-	rest_of(rest, sizeof rest, n);
+	g_autofree char *rest = rest_of(n);
 	if (vt_xml_child(n, "resource_set"))
 		add_line(l, "%s %s: %s%s", n->name, vt_xml_attr(n, "id"),
 			 or (vt_xml_attr(n, "score"), or (vt_xml_attr(n, "kind"), "Mandatory")),
@@ -332,21 +300,21 @@ static void describe_constraint(struct config_lines *l, const xmlNode *n)
 		add_line(l, "%s %s", n->name, vt_xml_attr(n, "id"));
 }
 
-static void describe_property(struct config_lines *l, const xmlNode *n)
+static void describe_property(GArray *l, const xmlNode *n)
 {
-	char rule[1280];
-	rule_of(rule, sizeof rule, n->parent);
-	add_line(l, "property %s=%s%s", vt_xml_attr(n, "name"), vt_xml_attr(n, "value"), rule);
+	g_autoptr(GString) rule = g_string_new("");
+	append_rule(rule, n->parent);
+	add_line(l, "property %s=%s%s", vt_xml_attr(n, "name"), vt_xml_attr(n, "value"), rule->str);
 }
 
-static void describe_tag(struct config_lines *l, const xmlNode *tag)
+static void describe_tag(GArray *l, const xmlNode *tag)
 {
 	for (const xmlNode *n = tag->children; n; n = n->next)
 		if (vt_xml_is(n, "obj_ref"))
 			add_line(l, "tag %s: of %s", vt_xml_attr(tag, "id"), vt_xml_attr(n, "id"));
 }
 
-static void describe_element(struct config_lines *l, const xmlNode *n)
+static void describe_element(GArray *l, const xmlNode *n)
 {
 	const char *parent = n->parent ? (const char *)n->parent->name : "";
 	if (n->type != XML_ELEMENT_NODE)
@@ -367,15 +335,15 @@ static void describe_element(struct config_lines *l, const xmlNode *n)
 
 struct config_lines config_normal_of(const xmlNode *n)
 {
-	struct config_lines l = {};
-	describe_element(&l, n);
+	GArray *l = no_lines();
+	describe_element(l, n);
 	return sorted(l);
 }
 
 struct config_lines config_normal_operations(const xmlNode *prim)
 {
-	struct config_lines l = {};
-	describe_operations(&l, prim);
+	GArray *l = no_lines();
+	describe_operations(l, prim);
 	return sorted(l);
 }
 
@@ -383,17 +351,17 @@ struct config_lines config_normal(const xmlDoc *doc)
 {
 	static const char *const sections[] = {"resources", "constraints", "fencing-topology",
 					       "tags"};
-	struct config_lines l = {};
+	GArray *l = no_lines();
 	for (size_t i = 0; i < sizeof sections / sizeof sections[0]; i++) {
 		const xmlNode *in = config_section(doc, sections[i]);
 		for (const xmlNode *n = in ? in->children : NULL; n; n = n->next)
-			describe_element(&l, n);
+			describe_element(l, n);
 	}
 	const xmlNode *config = config_section(doc, "crm_config");
 	for (const xmlNode *in = config ? config->children : NULL; in; in = in->next)
 		for (const xmlNode *n = vt_xml_is(in, "cluster_property_set") ? in->children : NULL;
 		     n; n = n->next)
 			if (vt_xml_is(n, "nvpair"))
-				describe_element(&l, n);
+				describe_element(l, n);
 	return sorted(l);
 }

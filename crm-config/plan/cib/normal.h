@@ -18,9 +18,8 @@ struct config_line {
 	int secret_at;
 };
 struct config_lines {
-	unsigned count, room;
+	unsigned count;
 	struct config_line *line; /* sorted */
-	bool failed;		  /* out of memory: lines are missing */
 };
 
 /* Returns the normal form of the whole configuration. Free it with config_lines_free(). */
@@ -34,7 +33,7 @@ struct config_lines config_normal_of(const xmlNode *n);
 struct config_lines config_normal_operations(const xmlNode *prim);
 /* Frees the lines and empties l. */
 void config_lines_free(struct config_lines *l);
-/* Returns true if a and b have the same lines, and neither is incomplete for lack of memory. */
+/* Returns true if a and b have the same lines. */
 bool config_lines_same(const struct config_lines *a, const struct config_lines *b);
 /*
  * Prints "- line" for each line that only before has, and "+ line" for each that only after has.

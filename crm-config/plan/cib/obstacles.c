@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "crm-config/plan/cib/obstacles.h"
 
-#include <stdlib.h>
+#include <glib.h>
 #include <string.h>
 #include <strings.h>
 
@@ -168,12 +168,11 @@ static bool begin(struct vm_analysis *l, const xmlNode *resources, unsigned numb
 	return r->copy[0] && l->vm.rsc && l->copy.rsc;
 }
 
-bool config_cib_find_obstacles(struct config_cib *cib, const xmlNode *configuration)
+void config_cib_find_obstacles(struct config_cib *cib, const xmlNode *configuration)
 {
 	const xmlNode *resources = vt_xml_child(configuration, "resources");
-	struct vm_analysis l = {.cib = cib, .graph = malloc(sizeof *l.graph)};
-	if (!l.graph)
-		return false;
+	g_autofree struct config_dependencies *graph = g_new(struct config_dependencies, 1);
+	struct vm_analysis l = {.cib = cib, .graph = graph};
 	config_dependencies_read(l.graph, configuration);
 	for (unsigned i = 0; i < cib->resources && !l.graph->full; i++)
 		if (begin(&l, resources, i)) {
@@ -183,6 +182,4 @@ bool config_cib_find_obstacles(struct config_cib *cib, const xmlNode *configurat
 			find_not_colocated(&l);
 		}
 	cib->more_obstacles |= l.graph->full;
-	free(l.graph);
-	return true;
 }

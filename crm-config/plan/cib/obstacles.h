@@ -7,8 +7,7 @@
 
 /*
  * Analyzes the <configuration> element and fills in cib->obstacle. config_cib_bind() must have run.
- * Returns false if memory runs out.
  */
-bool config_cib_find_obstacles(struct config_cib *cib, const xmlNode *configuration);
+void config_cib_find_obstacles(struct config_cib *cib, const xmlNode *configuration);
 
 #endif

@@ -548,8 +548,8 @@ static void read_configuration(struct reader *r, const xmlNode *conf)
 	if (r->resources)
 		read_resources(r, r->resources, &outer, 0);
 	config_cib_bind(r->cib, vt_xml_child(conf, "constraints"));
-	if (r->rc == 0 && !config_cib_find_obstacles(r->cib, conf))
-		r->rc = vt_fail(r->fail, -ENOMEM, "%s: out of memory", r->source);
+	if (r->rc == 0)
+		config_cib_find_obstacles(r->cib, conf);
 	read_each(r, vt_xml_child(conf, "nodes"), "node", read_node);
 	read_each(r, vt_xml_child(conf, "nodes"), "node", read_proof);
 	read_each(r, vt_xml_child(conf, "constraints"), "rsc_location", read_location);

@@ -68,7 +68,7 @@ void config_fold_warnings(const struct config_facts *f, const struct findings *f
 uint32_t config_missing_delay_s(const struct config_facts *f);
 /*
  * Checks that the unit's times (lease, token, link and outdate timeouts) fit each other, as
- * `vmtwin-config check` does. Returns 0, -ENOMEM, or -EPERM with the calculation in fail.
+ * `vmtwin-config check` does. Returns 0, or -EPERM with the calculation in fail.
  */
 int config_model_check_times(const struct config_model *m, const struct config_unit *u,
 			     struct vt_fail *fail);

@@ -4,8 +4,8 @@
  * the sums of `vmtwin-config check`.
  */
 #include <errno.h>
+#include <glib.h>
 #include <stdio.h>
-#include <stdlib.h>
 
 #include "crm-config/plan/cluster/parts.h"
 #include "crm-config/plan/model/model.h"
@@ -35,22 +35,14 @@ static int first_error(const struct findings *found, struct vt_fail *fail)
 int config_model_check_times(const struct config_model *m, const struct config_unit *u,
 			     struct vt_fail *fail)
 {
-	struct config_corosync *c = calloc(1, sizeof *c);
-	struct findings *found = calloc(1, sizeof *found);
+	g_autofree struct config_corosync *c = g_new0(struct config_corosync, 1);
+	g_autofree struct findings *found = g_new0(struct findings, 1);
 	struct config_facts facts = {.corosync = c,
 				     .unit = &u->conf,
 				     .units = 1,
 				     .named = 1,
 				     .model = m};
-	int rc = -ENOMEM;
-	if (c && found) {
-		describe(m, c);
-		config_check_leases(&facts, found);
-		rc = first_error(found, fail);
-	} else {
-		vt_fail(fail, rc, "out of memory");
-	}
-	free(found);
-	free(c);
-	return rc;
+	describe(m, c);
+	config_check_leases(&facts, found);
+	return first_error(found, fail);
 }

@@ -2,8 +2,8 @@
 #include "crm-config/plan/model/model.h"
 
 #include <errno.h>
+#include <glib.h>
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include "base/conf/conffile.h"
@@ -100,9 +100,7 @@ static int window_fits(struct config_model_reader *r)
 
 struct config_model_reader *config_model_begin(struct config_model *m)
 {
-	struct config_model_reader *r = calloc(1, sizeof *r);
-	if (!r)
-		return NULL;
+	struct config_model_reader *r = g_new0(struct config_model_reader, 1);
 	memset(m, 0, sizeof *m);
 	m->site.allow_unfenced = true;
 	r->m = m;
@@ -145,7 +143,7 @@ int config_model_add(struct config_model_reader *r, const char *name, const char
 int config_model_end(struct config_model_reader *r, struct vt_fail *fail)
 {
 	struct config_model *m = r->m;
-	free(r);
+	g_free(r);
 	if (m->units == 0 && !m->site.has_file)
 		return vt_fail(fail, -ENOENT, "there is no unit");
 	m->site.allow_unfenced &= m->units > 0;
@@ -212,20 +210,16 @@ static int add_site(struct config_model_reader *r, const char *text, const char 
 int config_model_load_with(struct config_model *m, const char *site_text, const char *site_path,
 			   const char *dir, struct vt_fail *fail)
 {
-	struct config_model_reader *r = config_model_begin(m);
-	char *text = malloc(VT_CONF_FILE_MAX);
+	g_autofree struct config_model_reader *r = config_model_begin(m);
+	g_autofree char *text = g_malloc(VT_CONF_FILE_MAX);
 	int rc = 0;
-	if (!r || !text)
-		rc = vt_fail(fail, -ENOMEM, "out of memory");
-	if (rc == 0 && site_text)
+	if (site_text)
 		rc = add_site(r, site_text, site_path, fail);
 	if (rc == 0)
 		rc = add_all(r, dir, text, fail);
-	free(text);
-	if (rc == 0)
-		return config_model_end(r, fail);
-	free(r);
-	return rc;
+	if (rc < 0)
+		return rc;
+	return config_model_end(g_steal_pointer(&r), fail);
 }
 
 int config_model_load(struct config_model *m, const char *site_path, const char *dir,

@@ -166,9 +166,7 @@ struct vt_cluster_timing config_model_timing(const struct config_model *m);
  * config_model_add() for each unit, and then config_model_end().
  */
 struct config_model_reader;
-/*
- * Clears m and returns a reader for it, which config_model_end() frees, or NULL if memory runs out.
- */
+/* Clears m and returns a reader for it, which config_model_end() or g_free() frees. */
 struct config_model_reader *config_model_begin(struct config_model *m);
 /*
  * Parses text as the file of the unit called name, and adds the unit to the model. path names it in

@@ -4,8 +4,8 @@
  * file's length times SAFEKIT_VALUE_MAX, however they refer to each other.
  */
 #include <errno.h>
+#include <glib.h>
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include "crm-config/plan/safekit/safekit.h"
@@ -13,24 +13,6 @@
 #define NAME_CHARS "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_-."
 
 enum { NOT_YET, UNDER_WAY, DONE };
-
-/* A value as it grows. */
-struct piece {
-	char text[SAFEKIT_VALUE_MAX];
-	size_t len;
-	bool full;
-};
-
-static void add(struct piece *p, const char *text, size_t len)
-{
-	if (len >= sizeof p->text - p->len) {
-		p->full = true;
-		return;
-	}
-	memcpy(p->text + p->len, text, len);
-	p->len += len;
-	p->text[p->len] = '\0';
-}
 
 static struct safekit_macro *find(struct safekit_doc *doc, const char *name, size_t len)
 {
@@ -60,7 +42,7 @@ static int settle(struct safekit_doc *doc, struct safekit_macro *m, const struct
 
 /* Appends the value of the macro whose name stands between two '%'. */
 static int put_macro(struct safekit_doc *doc, const struct safekit_attr *user, const char *name,
-		     size_t len, struct piece *out, struct vt_fail *fail)
+		     size_t len, GString *out, struct vt_fail *fail)
 {
 	struct safekit_macro *m = find(doc, name, len);
 	if (!m)
@@ -71,17 +53,18 @@ static int put_macro(struct safekit_doc *doc, const struct safekit_attr *user, c
 	m->used = true;
 	int rc = settle(doc, m, user, fail);
 	if (rc == 0)
-		add(out, doc->attr[m->value].value, strlen(doc->attr[m->value].value));
+		g_string_append(out, doc->attr[m->value].value);
 	return rc;
 }
 
-static int expand_into(struct safekit_doc *doc, const struct safekit_attr *a, struct piece *out,
+static int expand_into(struct safekit_doc *doc, const struct safekit_attr *a, GString *out,
 		       struct vt_fail *fail)
 {
 	for (const char *at = a->value; *at;) {
 		size_t name = *at == '%' ? strspn(at + 1, NAME_CHARS) : 0;
 		if (name == 0 || name >= SAFEKIT_NAME_MAX || at[1 + name] != '%') {
-			add(out, at++, 1);
+			g_string_append_len(out, at, 1);
+			at++;
 			continue;
 		}
 		int rc = put_macro(doc, a, at + 1, name, out, fail);
@@ -97,24 +80,17 @@ static int expand(struct safekit_doc *doc, struct safekit_attr *a, struct vt_fai
 {
 	if (!strchr(a->value, '%'))
 		return 0;
-	struct piece *out = calloc(1, sizeof *out);
-	if (!out)
-		return vt_fail(fail, -ENOMEM, "out of memory");
+	g_autoptr(GString) out = g_string_new("");
 	int rc = expand_into(doc, a, out, fail);
-	if (rc == 0 && out->full)
-		rc = vt_fail(fail, -EINVAL,
-			     "%s:%u: %s: with its macros put in, the value is longer than %d bytes",
-			     doc->path, a->line, a->name, SAFEKIT_VALUE_MAX - 1);
-	char *text = NULL;
-	if (rc == 0)
-		text = strdup(out->text);
-	free(out);
 	if (rc < 0)
 		return rc;
-	if (!text)
-		return vt_fail(fail, -ENOMEM, "out of memory");
-	free(a->value);
-	a->value = text;
+	if (out->len >= SAFEKIT_VALUE_MAX)
+		return vt_fail(fail, -EINVAL,
+			       "%s:%u: %s: with its macros put in, the value is longer than %d "
+			       "bytes",
+			       doc->path, a->line, a->name, SAFEKIT_VALUE_MAX - 1);
+	g_free(a->value);
+	a->value = g_strdup(out->str);
 	return 0;
 }
 

@@ -6,6 +6,7 @@
 #include "crm-config/plan/safekit/map.h"
 
 #include <errno.h>
+#include <glib.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -242,9 +243,7 @@ int safekit_map(const struct safekit_doc *module, const struct safekit_doc *clus
 {
 	size_t len = 0;
 	*out = (struct safekit_result){.conf = NULL};
-	struct safekit_import *m = calloc(1, sizeof *m);
-	if (!m)
-		return vt_fail(fail, -ENOMEM, "out of memory");
+	g_autofree struct safekit_import *m = g_new(struct safekit_import, 1);
 	*m = (struct safekit_import){.module = module,
 				     .cluster_doc = cluster,
 				     .doc = module,
@@ -259,7 +258,6 @@ int safekit_map(const struct safekit_doc *module, const struct safekit_doc *clus
 		rc = vt_fail(fail, -ENOMEM, "out of memory");
 	if (m->report && fclose(m->report) != 0 && rc == 0)
 		rc = vt_fail(fail, -ENOMEM, "out of memory");
-	free(m);
 	if (rc < 0)
 		safekit_result_free(out);
 	return rc;

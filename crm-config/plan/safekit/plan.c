@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Writes the plan as a unit file, and verifies that vmtwind reads the intended values from it. */
 #include <errno.h>
-#include <stdlib.h>
+#include <glib.h>
 #include <string.h>
 #include <strings.h>
 
@@ -110,23 +110,13 @@ int safekit_plan_prove_names(struct safekit_import *m)
 static int read_as_unit(const char *name, const char *text, struct vt_unitconf *out,
 			struct vt_fail *why)
 {
-	struct config_model *model = malloc(sizeof *model);
-	if (!model)
-		return vt_fail(why, -ENOMEM, "out of memory");
-	struct config_model_reader *r = config_model_begin(model);
-	if (!r) {
-		free(model);
-		return vt_fail(why, -ENOMEM, "out of memory");
-	}
+	g_autofree struct config_model *model = g_new(struct config_model, 1);
+	g_autofree struct config_model_reader *r = config_model_begin(model);
 	int rc = config_model_add(r, name, text, "the unit's file", why);
-	if (rc == 0) {
-		*out = model->unit[0].conf;
-		rc = config_model_end(r, why);
-	} else {
-		free(r);
-	}
-	free(model);
-	return rc;
+	if (rc < 0)
+		return rc;
+	*out = model->unit[0].conf;
+	return config_model_end(g_steal_pointer(&r), why);
 }
 
 /*
@@ -139,18 +129,12 @@ static int prove(struct safekit_import *m, const char *text)
 	struct vt_fail why = {.code = 0};
 	const struct safekit_plan *p = &m->plan;
 	const char *first = p->prefer[0] && strcmp(p->prefer, "none") != 0 ? p->prefer : "host1";
-	char *whole = NULL;
 	const char *second = strcasecmp(first, "host2") == 0 ? "host1" : "host2";
-	int size;
-	if (p->hosts_known)
-		size = asprintf(&whole, "%s", text);
-	else
-		size = asprintf(&whole, "hosts = %s %s\n%s", first, second, text);
-	if (size < 0)
-		return vt_fail(m->fail, -ENOMEM, "out of memory");
-	int rc = read_as_unit(p->unit, whole, &c, &why);
-	free(whole);
-	if (rc < 0)
+	g_autoptr(GString) whole = g_string_new("");
+	if (!p->hosts_known)
+		g_string_printf(whole, "hosts = %s %s\n", first, second);
+	g_string_append(whole, text);
+	if (read_as_unit(p->unit, whole->str, &c, &why) < 0)
 		return vt_fail(m->fail, -EINVAL, "%s: the result is not a valid unit: %s",
 			       m->module->path, why.text);
 	if (strcmp(c.directory, p->directory) != 0 || strcmp(c.domain, p->domain) != 0)

@@ -5,8 +5,8 @@
  * gives the elements their meaning.
  *
  * The files are untrusted input. The parser refuses entities, external parts, declarations in the
- * DOCTYPE, XInclude and control characters in values, and limits every size. It uses libxml2 as a
- * SAX parser: no tree is built, and nothing is ever fetched.
+ * DOCTYPE, XInclude and control characters in values, and limits every size. It uses libxml2's
+ * reader, and nothing is ever fetched.
  */
 #ifndef VMTWIN_CRM_CONFIG_PLAN_SAFEKIT_SAFEKIT_H
 #define VMTWIN_CRM_CONFIG_PLAN_SAFEKIT_SAFEKIT_H
@@ -56,7 +56,7 @@ struct safekit_doc {
 /*
  * Parses len bytes of NUL-terminated text into doc, which is overwritten. path names the file in
  * messages; root is the required name of the outermost element. Macros are left to
- * safekit_macros(). Returns 0, or -EINVAL or -ENOMEM with file, line and reason in fail. Call
+ * safekit_macros(). Returns 0, or -EINVAL with file, line and reason in fail. Call
  * safekit_free() in either case.
  */
 int safekit_read(struct safekit_doc *doc, const char *text, size_t len, const char *path,
@@ -66,7 +66,7 @@ int safekit_read(struct safekit_doc *doc, const char *text, size_t len, const ch
  * including those of macros. A macro may be used before its definition. A '%' that is not followed
  * by a name (letters, digits, '_', '-', '.') and another '%' is left unchanged.
  *
- * Returns 0, -ENOMEM, or -EINVAL if a macro is undefined, defined twice or recursive, or a value
+ * Returns 0, or -EINVAL if a macro is undefined, defined twice or recursive, or a value
  * gets too long; fail has the reason.
  */
 int safekit_macros(struct safekit_doc *doc, struct vt_fail *fail);

@@ -2,6 +2,7 @@
 /* The differences of two configurations, as people see them. */
 #include "tests/unit/unit.h"
 
+#include <glib.h>
 #include <libxml/parser.h>
 
 #include "crm-config/plan/cib/normal.h"
@@ -34,8 +35,19 @@ static void a_secret_is_compared_but_not_shown(void **)
 	config_lines_free(&after);
 }
 
+static void long_values_are_compared_to_their_end(void **)
+{
+	g_autofree char *one = g_strdup_printf(DEVICE("%04000d", "x"), 1);
+	g_autofree char *two = g_strdup_printf(DEVICE("%04000d", "x"), 2);
+	struct config_lines before = lines_of(one), after = lines_of(two);
+	assert_false(config_lines_same(&before, &after));
+	config_lines_free(&before);
+	config_lines_free(&after);
+}
+
 int main(void)
 {
-	const struct CMUnitTest tests[] = {cmocka_unit_test(a_secret_is_compared_but_not_shown)};
+	const struct CMUnitTest tests[] = {cmocka_unit_test(a_secret_is_compared_but_not_shown),
+					   cmocka_unit_test(long_values_are_compared_to_their_end)};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }
