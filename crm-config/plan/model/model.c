@@ -210,16 +210,18 @@ static int add_site(struct config_model_reader *r, const char *text, const char 
 int config_model_load_with(struct config_model *m, const char *site_text, const char *site_path,
 			   const char *dir, struct vt_fail *fail)
 {
-	g_autofree struct config_model_reader *r = config_model_begin(m);
-	g_autofree char *text = g_malloc(VT_CONF_FILE_MAX);
+	struct config_model_reader *r = config_model_begin(m);
+	char *text = g_malloc(VT_CONF_FILE_MAX);
 	int rc = 0;
 	if (site_text)
 		rc = add_site(r, site_text, site_path, fail);
 	if (rc == 0)
 		rc = add_all(r, dir, text, fail);
-	if (rc < 0)
-		return rc;
-	return config_model_end(g_steal_pointer(&r), fail);
+	g_free(text);
+	if (rc == 0)
+		return config_model_end(r, fail);
+	g_free(r);
+	return rc;
 }
 
 int config_model_load(struct config_model *m, const char *site_path, const char *dir,

@@ -243,7 +243,7 @@ int safekit_map(const struct safekit_doc *module, const struct safekit_doc *clus
 {
 	size_t len = 0;
 	*out = (struct safekit_result){.conf = NULL};
-	g_autofree struct safekit_import *m = g_new(struct safekit_import, 1);
+	struct safekit_import *m = g_new(struct safekit_import, 1);
 	*m = (struct safekit_import){.module = module,
 				     .cluster_doc = cluster,
 				     .doc = module,
@@ -258,6 +258,7 @@ int safekit_map(const struct safekit_doc *module, const struct safekit_doc *clus
 		rc = vt_fail(fail, -ENOMEM, "out of memory");
 	if (m->report && fclose(m->report) != 0 && rc == 0)
 		rc = vt_fail(fail, -ENOMEM, "out of memory");
+	g_free(m);
 	if (rc < 0)
 		safekit_result_free(out);
 	return rc;

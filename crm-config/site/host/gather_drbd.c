@@ -157,7 +157,7 @@ static bool find_holder(dev_t device, char *out, size_t cap)
 static void inspect_use(struct host_volume *v, const char *path, dev_t device)
 {
 	char real[4096];
-	g_autofree char *text = g_malloc(XML_BYTES_MAX);
+	char *text = g_malloc(XML_BYTES_MAX);
 	g_autoptr(vt_mount_table) mounts = mnt_new_table_from_file(VT_OWN_MOUNTS);
 	const char *dir = host_mounted_at(mounts, device);
 	if (dir)
@@ -168,6 +168,7 @@ static void inspect_use(struct host_volume *v, const char *path, dev_t device)
 		snprintf(v->used, sizeof v->used, "swap");
 	else
 		find_holder(device, v->used, sizeof v->used);
+	g_free(text);
 }
 
 static void inspect_meta(struct host_volume *v, int fd)

@@ -143,8 +143,7 @@ static void measure_size(struct host_path_facts *p, struct echo *e)
 void host_ping(struct host_path_facts *p, const struct host_address *own,
 	       const struct host_address *other)
 {
-	g_autofree void *packet = g_malloc(PACKET_MAX);
-	struct echo e = {.packet = packet, .fd = -1};
+	struct echo e = {.packet = g_malloc(PACKET_MAX), .fd = -1};
 	int rc = open_echo(&e, own, other);
 	if (rc < 0)
 		p->ping_error = -rc;
@@ -154,6 +153,7 @@ void host_ping(struct host_path_facts *p, const struct host_address *own,
 		measure_size(p, &e);
 	if (e.fd >= 0)
 		close(e.fd);
+	g_free(e.packet);
 }
 
 enum host_port host_try_port(const struct host_address *own, const struct host_address *other,

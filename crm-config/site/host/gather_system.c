@@ -199,7 +199,7 @@ int host_run(const char *program, const char *word1, const char *word2, char *ou
 static void inspect_filters(struct host_system *s)
 {
 	char state[64] = "";
-	g_autofree char *rules = g_malloc(RULES_MAX);
+	char *rules = g_malloc(RULES_MAX);
 	if (access("/usr/sbin/firewalld", X_OK) == 0) {
 		int code =
 		    host_run("/usr/bin/systemctl", "is-active", "firewalld", state, sizeof state);
@@ -208,6 +208,7 @@ static void inspect_filters(struct host_system *s)
 	/* -t leaves out the elements of sets, of which a list of blocked addresses has many. */
 	if (host_run("/usr/sbin/nft", "-jt", "list ruleset", rules, RULES_MAX) == 0)
 		s->nft_filters = host_nft_filters(rules);
+	g_free(rules);
 }
 
 /* ---- versions and digests -------------------------------------------------------------------- */

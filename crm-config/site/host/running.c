@@ -42,11 +42,12 @@ static void add_live_cache(struct host_domain *d, const struct host_domain *live
 
 void host_domain_add_live(struct host_domain *d, const char *xml)
 {
-	g_autofree struct host_domain *live = g_new0(struct host_domain, 1);
+	struct host_domain *live = g_new0(struct host_domain, 1);
 	if (xml && host_domain_parse(live, xml, NULL) == 0) {
 		add_live_cache(d, live);
 		add_live_needs(d, live);
 	} else {
 		d->live_unknown = true;
 	}
+	g_free(live);
 }
