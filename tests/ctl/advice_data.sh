@@ -39,8 +39,6 @@ advice_of_create() {
 	advised commands/steps/create.c 'virsh dumpxml %s --inactive --security-info | install -m 600 /dev/stdin %s/%s.xml'
 	check "the definition is saved" grep -q '<name>test</name>' "$data/test.xml"
 	expect 0 "was removed" destroy
-	says create --host h1 --domain $'My\xc2\xa0VM'
-	advised commands/steps/create.c 'vmtwin destroy %s --keep-data'
 	dir=$work/elsewhere
 	mkdir "$dir"
 	says create --host h1 --store "$dir/store"

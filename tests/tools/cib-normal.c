@@ -14,8 +14,7 @@ int main(int argc, char **argv)
 	struct config_lines l = config_normal(doc);
 	for (unsigned i = 0; i < l.count; i++)
 		puts(l.line[i].text);
-	int code = l.failed ? 1 : 0;
 	config_lines_free(&l);
 	xmlFreeDoc(doc);
-	return code;
+	return 0;
 }

@@ -78,17 +78,6 @@ size_t vt_text_blank(const char *text)
 	return blank ? first.bytes : 0;
 }
 
-bool vt_text_has_non_ascii_blank(const char *text)
-{
-	while (*text) {
-		size_t blank = vt_text_blank(text);
-		if (blank > 1)
-			return true;
-		text += blank ? blank : 1;
-	}
-	return false;
-}
-
 size_t vt_text_ascii(const char *text)
 {
 	size_t n = 0;

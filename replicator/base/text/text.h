@@ -30,8 +30,6 @@ enum vt_text vt_text_find_invalid(const char *text, size_t *at);
  * a tab or one of Unicode's spaces (category Zs), so that none of them ends up around a name.
  */
 size_t vt_text_blank(const char *text);
-/* Returns true if text contains a non-ASCII character that looks like a space. */
-bool vt_text_has_non_ascii_blank(const char *text);
 /* Returns the number of ASCII characters with which text begins. */
 size_t vt_text_ascii(const char *text);
 /* Writes the first character of text to out, as in \xc2\xa0 unless it is printable ASCII. */

@@ -16,7 +16,6 @@
 #include "base/files/read_file.h"
 #include "base/paths.h"
 #include "base/text/shell.h"
-#include "base/text/text.h"
 #include "commands/steps/create_define.h"
 #include "vm/unit/apparmor.h"
 #include "commands/command.h"
@@ -214,18 +213,6 @@ static void warn_of_closed_directories(const char *directory)
 	}
 }
 
-/* An unusual space may belong to the name, but more often it was pasted from a web page. */
-static void warn_of_unusual_spaces(const struct vt_unitconf *c)
-{
-	const char *const name[] = {c->directory, c->store, c->domain};
-	for (size_t i = 0; i < sizeof name / sizeof name[0]; i++)
-		if (vt_text_has_non_ascii_blank(name[i]))
-			printf("  note: '%s' contains a no-break space or the like, which is not "
-			       "the same as a space; if that is wrong, remove the unit (`vmtwin "
-			       "destroy %s --keep-data`), and create it with the right name\n",
-			       name[i], c->name);
-}
-
 static void print_done(const struct create_job *job, bool immutable)
 {
 	const struct vt_unitconf *c = &job->conf;
@@ -246,7 +233,6 @@ static void print_done(const struct create_job *job, bool immutable)
 		       "unchanged\n",
 		       (unsigned)job->mode);
 	warn_of_closed_directories(c->directory);
-	warn_of_unusual_spaces(c);
 	if (!immutable)
 		printf("  note: this file system cannot protect the empty directory %s from "
 		       "writes; do not put files there\n",

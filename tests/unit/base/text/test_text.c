@@ -76,8 +76,6 @@ static void test_blanks(void **)
 	     {"\n", 0}};
 	for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++)
 		assert_int_equal(vt_text_blank(cases[i].text), cases[i].bytes);
-	assert_true(vt_text_has_non_ascii_blank("My\xc2\xa0VM"));
-	assert_false(vt_text_has_non_ascii_blank("My B\xc3\xbcro\tVM"));
 }
 
 static void test_escapes(void **)

@@ -109,7 +109,7 @@ static void ending_itself(void **)
 	     "f:2: watchdog_timeout_s = '2': must be a whole number from 3"},
 	    {"watchdog = /dev/watchdog\nwatchdog_timeout_s = 10.5s", "must be a whole number"},
 	    {"self_fence = yes\nself_fence = yes", "f:2: 'self_fence' is already set in line 1"},
-	    {"# our host\rself_fence = yes\r", "f:1: control character 0x0d in the line"},
+	    {"# our host\rself_fence = yes\r", "f:1: control character \\x0d in the line"},
 	};
 	struct vt_hostconf h;
 	struct vt_fail why = {};
