@@ -61,6 +61,15 @@ static const char *option_behind_comma(const char *value)
 	return NULL;
 }
 
+/* The quotes of a word processor would reach the agent as a part of the value. */
+static bool begins_with_other_quote(const char *value)
+{
+	GUnicodeType type = g_unichar_type(g_utf8_get_char_validated(value, -1));
+	return vt_text_ascii(value) == 0 &&
+	       (type == G_UNICODE_INITIAL_PUNCTUATION || type == G_UNICODE_FINAL_PUNCTUATION ||
+		type == G_UNICODE_OPEN_PUNCTUATION);
+}
+
 static int check_value(const struct config_option *o, bool quoted, struct vt_fail *fail)
 {
 	char bytes[VT_ESCAPED_MAX];
@@ -68,8 +77,7 @@ static int check_value(const struct config_option *o, bool quoted, struct vt_fai
 	if (!o->value[0])
 		return vt_fail(fail, -EINVAL, "%s has no value; give one, or leave the option out",
 			       o->name);
-	/* The quotes of a word processor would reach the agent as a part of the value. */
-	if (!quoted && vt_text_ascii(o->value) == 0)
+	if (!quoted && begins_with_other_quote(o->value))
 		return vt_fail(fail, -EINVAL,
 			       "the value of %s begins with %s; if that belongs to it, put the "
 			       "value in quotes (\")",
