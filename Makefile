@@ -61,7 +61,7 @@ all: $(PROGRAMS)
 
 help::
 	@echo 'all          build everything into $(BUILD)/'
-	@echo 'repo         a signed apt repository for Debian 12 and 13, in $(BUILD)/repo (docs/guide/PACKAGES.md)'
+	@echo 'repo         a signed apt repository for Debian 12 and 13, in $(BUILD)/repo (docs/guide/INSTALL.md)'
 	@echo 'deb rpm dist  a package or the source as a tarball, in $(BUILD)/deb/ ...'
 	@echo 'install uninstall   honour DESTDIR and PREFIX'
 

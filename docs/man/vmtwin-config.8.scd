@@ -83,7 +83,7 @@ allow-migrate keeps moving by a shutdown and a start. *--live* enables live move
 migration-limit to 1 if the cluster has none.
 
 *Always name the unit after --live.* Otherwise it enables live moves for all VMs, including one that you have excluded because QEMU can
-lose its memory in a move: see /usr/share/doc/vmtwin/docs/guide/MOVES.md.
+lose its memory in a move: see /usr/share/doc/vmtwin/docs/reference/LIVE-MOVES.md.
 
 *apply* does not change these things:
 
@@ -142,7 +142,7 @@ If the cluster already contains other settings, *apply* treats them like this:
 	so those hosts do not need vmtwin. When the cluster has two hosts again, the next *apply* removes these constraints. After you
 	add a host, run *apply* again.
 
-	*generate* is for two hosts. You configure the fencing of the other hosts yourself (/usr/share/doc/vmtwin/docs/guide/FENCING.md).
+	*generate* is for two hosts. You configure the fencing of the other hosts yourself (/usr/share/doc/vmtwin/docs/reference/BY-HAND.md).
 	*check* takes into account that each additional host makes corosync's token longer. If you want a third host only for its vote, use
 	a quorum device instead.
 
@@ -405,7 +405,7 @@ network is read from the interface, not measured.
 *vmtwin-config import* _USERCONFIG_ [_CLUSTER_] reads SafeKit's userconfig.xml. From cluster.xml it reads the hosts' names and
 addresses. It writes a unit file (*vmtwin-unit*(5)) to standard output, and does not change the two files.
 
-On standard error it reports what became of each setting. /usr/share/doc/vmtwin/docs/guide/IMPORT.md explains the report, and how to move a
+On standard error it reports what became of each setting. /usr/share/doc/vmtwin/docs/guide/MIGRATING.md explains the report, and how to move a
 VM.
 
 *--hosts* _A_,_B_
@@ -431,7 +431,7 @@ A unit with *storage = drbd* (*vmtwin-unit*(5)) uses DRBD instead of vmtwin's mi
 *vmtwin-config generate drbd* [*--drbd* 8.4|9] [_UNIT_...] prints the unit's file for /etc/drbd.d. Without _UNIT_ it prints the files of all
 such units, one after the other. *--drbd* chooses the version of DRBD. Default: 8.4 with one ring, 9 with several.
 
-/usr/share/doc/vmtwin/docs/guide/DRBD.md says when to use DRBD, and how to set it up, verify it, remove it and recover from a split brain.
+/usr/share/doc/vmtwin/docs/reference/DRBD.md says when to use DRBD, and how to set it up, verify it, remove it and recover from a split brain.
 
 # EXIT CODES
 

@@ -73,7 +73,7 @@ All other keys
 	host that has the flag. After a resynchronisation, only files that were the same on both hosts keep the flag.
 
 	The NVRAM of a VM with UEFI must be in this directory too. *vmtwin protect* and *adopt* put it there, and *vmtwin check* reports it
-	if it is elsewhere. For a unit that you make with *vmtwin create*, see /usr/share/doc/vmtwin/docs/guide/BY-HAND.md.
+	if it is elsewhere. For a unit that you make with *vmtwin create*, see /usr/share/doc/vmtwin/docs/reference/BY-HAND.md.
 
 	The state of an emulated TPM needs no setting. It is in _tpm/_ in this directory, so BitLocker finds its keys after a failover. While
 	the cluster runs the VM, this directory is mounted where libvirt looks for the state: /var/lib/libvirt/swtpm/_UUID_. A state that is
@@ -163,7 +163,7 @@ All other keys
 	2000, *outdate_timeout_ms* to 3000, *token_ms* to 1000, and both timeouts of a quorum device to 2000. If you have set one of these
 	keys to something other than its default, your value is kept. Set *timing* = fast in all units, and only where hosts and network
 	never stall for a second: *vmtwin check --verbose* shows the delays.
-	/usr/share/doc/vmtwin/docs/guide/FENCING.md has the steps for a running cluster.
+	/usr/share/doc/vmtwin/docs/guide/INSTALL.md has the steps for a running cluster.
 	Default: normal; *vmtwin protect* writes the value of *vmtwin-site.conf*(5).
 
 *link_timeout_ms*
@@ -355,7 +355,7 @@ of *vmtwin-site.conf*(5), which describe the hosts, may be written in a unit fil
 *storage*
 	vmtwin: vmtwin's mirror. drbd: block replication by DRBD instead, with *drbd_device* (/dev/drbd0) and *drbd_disk* (the local
 	block device, the same on both hosts, at most 127 bytes). The VM's disk is then *drbd_device*, and *mode*, *port* and
-	*link_timeout_ms* apply to DRBD. See /usr/share/doc/vmtwin/docs/guide/DRBD.md. Default: vmtwin.
+	*link_timeout_ms* apply to DRBD. See /usr/share/doc/vmtwin/docs/reference/DRBD.md. Default: vmtwin.
 
 # EXAMPLE
 

@@ -83,7 +83,7 @@ Where a command takes an existing _UNIT_, the name of its VM is accepted too. If
 *setup* [_HOST1_ _HOST2_]
 	Creates the cluster and its fencing, and sets up a quorum device or a witness if you choose one. In an existing cluster, it adds what is
 	missing. It also joins a newly installed host to the cluster. Type it on both hosts. On a terminal it asks for each setting that you have not
-	given as an option. It exits with 0 when this host's part is done. /usr/share/doc/vmtwin/docs/guide/SETUP.md explains the choices.
+	given as an option. It exits with 0 when this host's part is done. /usr/share/doc/vmtwin/docs/guide/INSTALL.md explains the choices.
 
 	*--quorum-device* _MACHINE_ | *--witness* _ADDRESS_ | *--bmc-alone*
 		Chooses how the cluster decides which host is cut off. A quorum device is a machine with corosync-qnetd and ssh. A witness is an address
@@ -124,7 +124,7 @@ Where a command takes an existing _UNIT_, the name of its VM is accepted too. If
 
 Each of these commands does a whole job and waits until it is done. You can type it on either host. They show progress as a bar on a terminal,
 and as lines in a pipe. A job that needs the other host changes nothing if that host is unreachable.
-/usr/share/doc/vmtwin/docs/guide/OPERATIONS.md has examples.
+/usr/share/doc/vmtwin/docs/guide/VMS.md has examples.
 
 A job runs in a process of its own, so it goes on without its terminal. Ctrl-C cancels it while that is safe. Later Ctrl-C ends only the command
 that shows it. If a job was killed, *status* names the command that finishes it, and any command that takes it back. A minute later vmtwin
@@ -318,7 +318,7 @@ revert or restore that has begun to replace files.
 *repair-disks* _UNIT_
 	Repairs the reference counts of the qcow2 images below the VM's disks that a crash has left dirty. Each start does that too, but gives up
 	if it takes too long. If there is such an image, a running VM is shut down for the repair and then started. Otherwise nothing changes. An
-	image that only a person may repair is named with the command for that. See /usr/share/doc/vmtwin/docs/guide/SNAPSHOTS.md.
+	image that only a person may repair is named with the command for that. See /usr/share/doc/vmtwin/docs/reference/VM-DETAILS.md.
 
 *snapshot* _UNIT_ [_NAME_]
 	Saves the present state of the VM's disks, definition, NVRAM and TPM. The VM may run or be stopped.
@@ -328,7 +328,7 @@ revert or restore that has begun to replace files.
 
 	A VM has at most eight snapshots. _NAME_ has up to 32 letters, digits, dots, dashes and underscores, and begins with a letter or a digit.
 	Without it the snapshot is called *unnamed*, and is refused if the VM has one already.
-	/usr/share/doc/vmtwin/docs/guide/SNAPSHOTS.md has the other limits.
+	/usr/share/doc/vmtwin/docs/reference/VM-DETAILS.md has the other limits.
 
 	If the agent has not frozen the file systems within 70 seconds, the snapshot is made without that. The guest is thawed as soon as its
 	agent answers again. Until then it cannot be frozen again or move live.
@@ -383,8 +383,8 @@ revert or restore that has begun to replace files.
 	stopped stays off. Both hosts need room for the backup. The command asks for the unit's name. If it is interrupted while it
 	replaces the files, no host starts the VM until the job is finished.
 
-	If the pair has no such unit, the VM is made with its old name, UUID and MAC addresses, protected with default settings, and started.
-	/usr/share/doc/vmtwin/docs/guide/RESTORE.md has examples.
+	If the pair has no such unit, the VM is made with its old name, UUID and MAC addresses, protected with its old settings, and started.
+	/usr/share/doc/vmtwin/docs/guide/BACKUP.md has examples.
 
 	*--from* _DIR_
 		Copy the VM's files from this directory instead of the repository. The directory holds either the VM's files themselves, or a whole
@@ -468,7 +468,7 @@ revert or restore that has begun to replace files.
 	if the guest agent answers, _unproven_ (5) if the VM has no channel for an agent, and otherwise _failed_ (2). A drill has no result if it is
 	refused or meets an error (1). Nor does it have one if it is interrupted, or if a real VM needs the host (6). Type the command on either
 	host. Without an option it boots the secondary's copy, or the copy of a host that runs the unit alone.
-	/usr/share/doc/vmtwin/docs/guide/DRILLS.md says what a drill does not prove, and /usr/share/doc/vmtwin/docs/reference/BACKUP-DETAILS.md how
+	/usr/share/doc/vmtwin/docs/guide/BACKUP.md says what a drill does not prove, and /usr/share/doc/vmtwin/docs/reference/BACKUP-DETAILS.md how
 	the copy differs from the VM.
 
 	*--backup*, *--point* _POINT_
@@ -683,7 +683,7 @@ revert or restore that has begun to replace files.
 	why. Otherwise the VM is shut down, and started on the other host. A live move that fails, or that Ctrl-C cancels, leaves the guest running
 	where it was. The command returns when the VM runs there. Resources that are in a group with the VM, or colocated with it, go along.
 	A VM that was stopped stays off, and has its next start on _HOST_.
-	/usr/share/doc/vmtwin/docs/guide/MOVES.md is the guide, and /usr/share/doc/vmtwin/docs/reference/LIVE-MOVES.md has the details.
+	/usr/share/doc/vmtwin/docs/guide/VMS.md is the guide, and /usr/share/doc/vmtwin/docs/reference/LIVE-MOVES.md has the details.
 
 	The move is refused, and nothing is changed, if that host's copy is not up to date, if that host lacks something that the VM needs,
 	if a disk is not mirrored, if the cluster would not start the VM there, or if another VM or process has a file of the unit open. If
@@ -968,7 +968,7 @@ Let only the guest's flushes wait for the other host:
 
 	vmtwin set vm1 mode=flush
 
-/usr/share/doc/vmtwin/docs/guide/BY-HAND.md shows the single steps of *setup* and *protect*.
+/usr/share/doc/vmtwin/docs/reference/BY-HAND.md shows the single steps of *setup* and *protect*.
 
 # DECISIONS
 
@@ -1035,7 +1035,7 @@ If this host was being resynchronised when the other one was lost, *vmtwin statu
 that is. *force-primary* returns to it. Without an older copy, the VM will probably not start from this host's data.
 If the older copy is damaged or cannot be read, *force-primary* fails and says what to do. If it finds damage, it changes no file.
 
-To put a new machine in the place of the lost host, follow /usr/share/doc/vmtwin/docs/guide/REPLACE-HOST.md.
+To put a new machine in the place of the lost host, follow /usr/share/doc/vmtwin/docs/guide/FAILURES.md.
 
 If the other host returns later, the two copies are compared. If the other host did not continue in the meantime, it copies what it
 missed. If it did, a fork is reported.
@@ -1059,4 +1059,4 @@ _PARENT_/.vmtwin/_UNIT_.fork-_DATE_-_TIME_/
 *vmtwind*(8), *vmtwin-config*(8), *vmtwin-unit*(5), *vmtwin-site.conf*(5), *vmtwin-alert.conf*(5), *vmtwin-backup.conf*(5), *pcs*(8), *crm_mon*(8)
 
 The index of the manual is /usr/share/doc/vmtwin/docs/README.md. If something is wrong, begin with
-/usr/share/doc/vmtwin/docs/guide/TROUBLESHOOTING.md.
+/usr/share/doc/vmtwin/docs/guide/FAILURES.md.

@@ -55,7 +55,7 @@ the two hosts: the other host promises not to take the VM. Without that connecti
 
 When *vmtwind* is back, it takes the workers over, and the hosts are mirrored again. The entry in *crm_mon* may stay, and has no
 effect. Do not remove it with a plain *pcs resource cleanup*, which can restart the VM if the entry is for the VM's host: see
-/usr/share/doc/vmtwin/docs/guide/TROUBLESHOOTING.md.
+/usr/share/doc/vmtwin/docs/guide/FAILURES.md.
 
 Only starting and promoting a unit need *vmtwind*. These actions wait for it within their time limit and then fail. Pacemaker tries the
 other host, and tries this one again after the resource's failure-timeout (10 minutes, as *vmtwin-config apply* sets it).

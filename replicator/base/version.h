@@ -7,7 +7,8 @@
 /* The only other release whose programs work with these. packaging/may-install checks for it. */
 #define VT_PREVIOUS_VERSION "0.5.0"
 
-/* Where this release's guide is installed, for messages that name one of its pages. */
-#define VT_GUIDE "/usr/share/doc/vmtwin/docs/guide/"
+/* For messages that name a page of the manual, or a section. `make check-docs` looks for each. */
+#define VT_MANUAL "/usr/share/doc/vmtwin/docs/"
+#define VT_SECTION(heading, page) "\"" heading "\" in " VT_MANUAL page
 
 #endif

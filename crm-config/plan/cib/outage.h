@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* The cluster settings that let guests survive a network outage (docs/guide/FENCING.md). */
+/* The cluster settings that let guests survive a network outage (docs/guide/FAILURES.md). */
 #ifndef VMTWIN_CRM_CONFIG_PLAN_CIB_OUTAGE_H
 #define VMTWIN_CRM_CONFIG_PLAN_CIB_OUTAGE_H
 

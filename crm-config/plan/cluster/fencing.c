@@ -131,7 +131,8 @@ static bool check_present(const struct config_facts *f, struct findings *out)
 	if (used == 0)
 		report_finding(out, FINDING_ERROR,
 			       "fence devices: %u configured, 0 in use: when a host is lost, its "
-			       "VMs are not started on the other one%s; see " VT_GUIDE "FENCING.md",
+			       "VMs are not started on the other one%s; see " VT_SECTION(
+				   "Choose the fencing", "guide/INSTALL.md"),
 			       f->cib->devices, unfenced);
 	return used > 0;
 }

@@ -6,6 +6,7 @@
 #include <ctype.h>
 #include <errno.h>
 #include <fnmatch.h>
+#include <glib.h>
 #include <stdio.h>
 #include <string.h>
 #include <strings.h>
@@ -273,7 +274,8 @@ int config_model_check_fencing(const struct config_model *m, struct vt_fail *fai
 				       "%s can't be fenced: if it stops answering, nobody can find "
 				       "out whether its VMs are still running. Add to a unit file: "
 				       "fence.%s = AGENT OPTIONS (power), or witness = "
-				       "qdevice:HOST or ping:ADDRESS (" VT_GUIDE "FENCING.md)",
+				       "qdevice:HOST or ping:ADDRESS (" VT_MANUAL
+				       "guide/INSTALL.md)",
 				       site->host[i], site->host[i]);
 	}
 	return 0;

@@ -2,7 +2,7 @@
 /*
  * Converts a SafeKit module (userconfig.xml, and cluster.xml for the hosts' names and addresses)
  * into the text of a unit file (vmtwin-unit(5)), and a report with a line for each element and
- * attribute. Does no I/O. The guide for administrators is docs/guide/IMPORT.md.
+ * attribute. Does no I/O. The guide for administrators is docs/guide/MIGRATING.md.
  */
 #ifndef VMTWIN_CRM_CONFIG_PLAN_SAFEKIT_MAP_H
 #define VMTWIN_CRM_CONFIG_PLAN_SAFEKIT_MAP_H

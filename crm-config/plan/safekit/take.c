@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
  * Imports the attributes of <service>, <heart> and <rfs> as keys of the unit file.
- * docs/guide/IMPORT.md lists what is assumed where SafeKit's releases differ.
+ * docs/guide/MIGRATING.md lists what is assumed where SafeKit's releases differ.
  */
 #include <string.h>
 #include <strings.h>

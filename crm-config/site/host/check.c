@@ -110,9 +110,11 @@ static void check_delays(const struct host_audit *j)
 		       "corosync took up to %ld ms%s; %s for timing = fast (below %ld ms)%s",
 		       vt_duration_text(c->delays_within_s, within), c->host_delay_ms,
 		       c->ring_delay_ms, lost, fault ? fault : "that is enough", limit_ms,
-		       fast && fault ? ", so a healthy host may be fenced; remove the cause, or "
-				       "return to timing = normal (" VT_GUIDE "FENCING.md)"
-				     : "");
+		       fast && fault
+			   ? ", so a healthy host may be fenced; remove the cause, or "
+			     "return to timing = normal (" VT_SECTION("The timing",
+								      "guide/INSTALL.md") ")"
+			   : "");
 }
 
 /* A worker keeps the lease with which it was started. */
@@ -187,7 +189,7 @@ static void compare_versions(const struct host_audit *j)
 			       other->host,
 			       p == HOST_PACEMAKER
 				   ? ": once the host with the older one has left the cluster, it "
-				     "may be unable to rejoin (" VT_GUIDE "UPGRADING.md)"
+				     "may be unable to rejoin (" VT_UPGRADE_GUIDE ")"
 				   : "");
 	}
 	if (other && differ == 0)

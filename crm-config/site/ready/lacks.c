@@ -192,7 +192,7 @@ static int judge(struct work *w)
 
 int ready_print_lacks(const char *host, const char *unit, const char *file, const char *definition)
 {
-	struct vt_fail fail = {.text = "a file is missing, or there is no memory"};
+	struct vt_fail fail = {.text = "a file is missing"};
 	g_autofree struct work *w = g_new0(struct work, 1);
 	bool known = vt_read_file(file, w->text, sizeof w->text, &fail) == 0 &&
 		     vt_unitconf_parse(&w->unit, unit, w->text, file, &fail) == 0 &&

@@ -85,8 +85,8 @@ static void ask_peer(struct round *r, unsigned unit, const char *status)
 static const char *own_obstacle(const struct ready_resource *r, const struct vm_live *live)
 {
 	if (r->config[0]) /* the agents that Pacemaker does not start would not know it */
-		return "its resource has the parameter config; " VT_GUIDE
-		       "BY-HAND.md says where the definition belongs";
+		return "its resource has the parameter config; " VT_MANUAL
+		       "reference/BY-HAND.md says where the definition belongs";
 	return live->obstacle;
 }
 

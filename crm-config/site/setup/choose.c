@@ -203,7 +203,8 @@ static int choose_vote(struct setup *s)
 		return 0;
 	if (s->here == SETUP_PAIR || s->model.site.witness[0])
 		return setup_fail(s, "the site has a quorum device or witness, and this command "
-				     "removes nothing; see \"Changes\" in " VT_GUIDE "SETUP.md");
+				     "removes nothing; see " VT_SECTION("Change the fencing",
+									"guide/INSTALL.md"));
 	return put(s, "witness", "");
 }
 

@@ -84,7 +84,8 @@ int setup_device_check(struct setup *s)
 	if (s->corosync.node_count > CONFIG_HOSTS)
 		return setup_fail(s,
 				  "the cluster has %u hosts, and a quorum device is for two; add "
-				  "fence_vmtwin by hand, as " VT_GUIDE "FENCING.md says",
+				  "fence_vmtwin by hand, as " VT_SECTION(
+				      "Other kinds of fencing", "reference/BY-HAND.md") " says",
 				  s->corosync.node_count);
 	if (!vt_host_name_ok(s->cluster, strlen(s->cluster)))
 		return setup_fail(s,

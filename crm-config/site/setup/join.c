@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * Lets a new host take the place of a lost one (docs/guide/REPLACE-HOST.md). The living
+ * Lets a new host take the place of a lost one (docs/guide/FAILURES.md). The living
  * host's copy of each unit is the good one.
  */
 #include <unistd.h>
@@ -69,8 +69,8 @@ static int create_units(struct setup *s, const char *option)
 		if (u->conf.drbd)
 			return setup_fail(s,
 					  "the unit %s is on DRBD, whose disk this command cannot "
-					  "prepare; follow \"By hand\" in " VT_GUIDE
-					  "REPLACE-HOST.md",
+					  "prepare; follow " VT_SECTION("A new host",
+									"reference/BY-HAND.md"),
 					  u->conf.name);
 		snprintf(here, sizeof here, VT_UNIT_DIR "/%.*s.conf", VT_UNIT_NAME_MAX,
 			 u->conf.name);

@@ -77,6 +77,6 @@ int setup_need_port(struct setup *s, const char *address, unsigned port, const c
 				  advice);
 	return setup_fail(s,
 			  "TCP port %u of %s does not answer: that machine is off, or a firewall "
-			  "is in the way (" VT_GUIDE "OPERATIONS.md lists the ports)",
+			  "is in the way (" VT_MANUAL "guide/INSTALL.md lists the ports)",
 			  port, address);
 }

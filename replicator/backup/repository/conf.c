@@ -391,7 +391,7 @@ int backup_conf_load(struct backup_conf *conf, const char *path, struct vt_fail 
 	if (rc == -ENOENT)
 		return vt_fail(fail, rc,
 			       "no backups are configured on %s; run `vmtwin backup --init --borg "
-			       "ADDRESS`, as " VT_GUIDE "BACKUP.md describes",
+			       "ADDRESS`, as " VT_MANUAL "guide/BACKUP.md describes",
 			       backup_host_name());
 	if (rc == 0)
 		rc = vt_read_file(path, text, sizeof text, fail);

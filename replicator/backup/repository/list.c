@@ -109,8 +109,8 @@ int backup_find(struct backup_repository *r, const char *unit, const char *reque
 		print_doubts(r, &vm, found);
 	if (found && found->doubtful)
 		fprintf(stderr,
-			"%s: %s is doubtful: its disks may lack some writes. See \"Doubtful "
-			"backups\" in " BACKUP_GUIDE "\n",
+			"%s: %s is doubtful: its disks may lack some writes. "
+			"See " BACKUP_SECTION_DOUBT "\n",
 			unit, found->name);
 	free(r->points.point);
 	r->points = (struct backup_points){.count = 0};

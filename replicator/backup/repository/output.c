@@ -239,8 +239,8 @@ static int advise(const struct backup_conf *conf, const char *host, enum problem
 	switch (problem) {
 	case OLD_TAGS:
 		return vt_fail(f, -EKEYREJECTED,
-			       "an older borg has renamed archives there; see \"Old tags\" "
-			       "in " BACKUP_GUIDE);
+			       "an older borg has renamed archives there; "
+			       "see " BACKUP_SECTION_OLD_TAGS);
 	case HOST_KEY:
 		return vt_fail(f, -EIO,
 			       "root on %s does not know the server's present host key; run `%s` "
@@ -344,8 +344,8 @@ static int advise(const struct backup_conf *conf, const char *host, enum problem
 		break;
 	}
 	return vt_fail(f, -ENOLCK,
-		       "somebody else has the repository's lock; try again later, or see \"Locks\" "
-		       "in " BACKUP_GUIDE);
+		       "somebody else has the repository's lock; try again later, or "
+		       "see " VT_SECTION("When a backup fails", "guide/BACKUP.md"));
 }
 
 int output_explain_failure(const struct backup_conf *conf, const char *host, const char *what,

@@ -19,7 +19,7 @@
  * A result older than this is not trusted, because the other host may have removed data unnoticed.
  */
 #define KNOWN_S (36 * 3600)
-#define SEE_GUIDE "see \"Damage\" in " BACKUP_GUIDE
+#define SEE_GUIDE "see " BACKUP_SECTION_DAMAGE
 
 struct reading {
 	struct backup_repository *r;

@@ -23,7 +23,9 @@
 #define BACKUP_SITE_TEXT 9
 #define BACKUP_NAME_TEXT 128
 #define BACKUP_UUID_TEXT 37
-#define BACKUP_GUIDE VT_GUIDE "BACKUP.md"
+#define BACKUP_SECTION_DAMAGE VT_SECTION("Damage", "guide/BACKUP.md")
+#define BACKUP_SECTION_DOUBT VT_SECTION("Doubtful backups", "guide/BACKUP.md")
+#define BACKUP_SECTION_OLD_TAGS VT_SECTION("Old tags", "reference/BACKUP-BY-HAND.md")
 
 /* The backups of a VM that are later than `since`, up to `until`, may lack writes. */
 struct backup_doubt {

@@ -17,7 +17,7 @@
 /* The way out of a repository that cannot be repaired. */
 #define BACKUP_BEGIN_ANEW                                                                        \
 	"Begin a new repository on a sound disk with `vmtwin backup --init --borg ADDRESS`, or " \
-	"--restic. For the old backups, see \"Damage\" in " BACKUP_GUIDE
+	"--restic. For the old backups, see " BACKUP_SECTION_DAMAGE
 /* Follows the description of damage that comes and goes. */
 #define BACKUP_UNRELIABLE                                                                       \
 	", so the fault is probably not on the disk. Check the cables, the disk's adapter and " \

@@ -12,7 +12,7 @@
 
 #define INSTALLING VT_RUN_DIR "/installing"
 #define BEGIN_S 300
-#define STEP_S 3600 /* docs/guide/UPDATES.md states it */
+#define STEP_S 3600 /* docs/guide/HOSTS.md states it */
 
 const char *const vt_update_step_names[VT_UPDATE_STEPS] = {"none",    "begin",	 "download",
 							   "standby", "install", "reboot",

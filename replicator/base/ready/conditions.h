@@ -26,7 +26,8 @@ enum vt_condition {
 };
 
 /* Follows the advice to repair an image with qemu-img. */
-#define VT_KEY_FOR_CHECK "An encrypted one needs encrypt.key-secret; see " VT_GUIDE "SNAPSHOTS.md"
+#define VT_KEY_FOR_CHECK \
+	"An encrypted one needs encrypt.key-secret; see " VT_MANUAL "reference/VM-DETAILS.md"
 
 struct vt_conditions {
 	char detail[VT_CONDITIONS][160]; /* "": the condition does not hold */

@@ -14,7 +14,7 @@
 #define VT_PEER_VERSIONS_FILE "peer", ".versions"
 
 #define VT_OS_RELEASE "/etc/os-release"
-#define VT_UPGRADE_GUIDE VT_GUIDE "UPGRADING.md"
+#define VT_UPGRADE_GUIDE VT_MANUAL "guide/HOSTS.md"
 #define VT_VERSIONS_TEXT 768
 
 /* A member is "" if it is not known. */

@@ -158,8 +158,8 @@ static enum exit_code set(struct set *s)
 	if (code != EX_DONE)
 		return code;
 	if (s->conf.drbd)
-		return job_fail(job, "it is on DRBD; edit its file on both hosts, see " VT_GUIDE
-				     "DRBD.md");
+		return job_fail(job, "it is on DRBD; edit its file on both hosts, see " VT_MANUAL
+				     "reference/DRBD.md");
 	s->hosts[0] = vt_unitconf_peer(&s->conf, job->self);
 	s->hosts[1] = job->self;
 	/* The command always runs on the same host, whose lock serialises concurrent runs. */

@@ -36,7 +36,7 @@ enum exit_code needs_find_unit(struct job *job)
 		return code;
 	if (needs(job, VT_NEEDS_MIRROR) && job->conf.drbd)
 		return job_fail(job, "it is on DRBD, where this is not possible; %s",
-				instead ? instead : "see " VT_GUIDE "DRBD.md");
+				instead ? instead : "see " VT_MANUAL "reference/DRBD.md");
 	if (needs(job, VT_NEEDS_RUNNING) && !job->vm.node[0])
 		return job_fail(job, "the VM must run for this; run `%s`",
 				VT_SHELL("vmtwin", "start", job->unit));

@@ -8,8 +8,9 @@
 
 #define STATUS_LIVE_TEXT 640
 /* Formats that describe what happens if a move needs more than the time given for %s. */
-#define STATUS_TOO_LONG_FOR_CLUSTER \
-	"after %s it shuts the guest down. " VT_GUIDE "MOVES.md says what to do instead"
+#define STATUS_TOO_LONG_FOR_CLUSTER                    \
+	"after %s it shuts the guest down. " VT_MANUAL \
+	"reference/LIVE-MOVES.md says what to do instead"
 #define STATUS_TOO_LONG_FOR_SHUTDOWN \
 	"guests that have not moved after %s are shut down. Put the host in standby first"
 

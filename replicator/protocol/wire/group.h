@@ -27,7 +27,7 @@ enum group_kind {
 	GROUP_UNIT_DOWN,	/* the sender's worker of this unit is dead beyond doubt */
 	GROUP_PROOF,		/* from a master to itself; its return renews the lease */
 	GROUP_STATUS,		/* the sender's summary of a unit, for people */
-	/* fencing of a member: this node is to end its VMs and itself (docs/guide/FENCING.md) */
+	/* fencing of a member: this node is to end its VMs and itself (fence_vmtwin(8)) */
 	GROUP_END_NODE,
 	GROUP_ENDING, /* the answer to GROUP_END_NODE, and that node's last message */
 };

@@ -134,8 +134,8 @@ int backup_record_damage(struct backup *b, const char *what, struct vt_fail *fai
 {
 	vt_fail(fail, -EUCLEAN,
 		"the repository is damaged: %s. Check its disks and cables, and then run `vmtwin "
-		"backup --repair`. If that does not help, begin a new repository; see \"Damage\" "
-		"in " BACKUP_GUIDE,
+		"backup --repair`. If that does not help, begin a new repository; "
+		"see " BACKUP_SECTION_DAMAGE,
 		what);
 	b->reading.time = time(NULL);
 	b->reading.damage = VT_DAMAGE_INSIDE;
@@ -150,8 +150,8 @@ int backup_take_stock(struct backup *b, struct vt_fail *fail)
 	if (rc == 0 && b->repository.old_tags)
 		printf(
 		    "Some backups have a tag from an older borg, which this borg rejects. vmtwin "
-		    "can use them, but 'borg check --repair' would DELETE them. See \"Old "
-		    "tags\" in " BACKUP_GUIDE "\n");
+		    "can use them, but 'borg check --repair' would DELETE them. "
+		    "See " BACKUP_SECTION_OLD_TAGS "\n");
 	if (rc == 0)
 		backup_call_roll(b);
 	if (rc != -EUCLEAN)

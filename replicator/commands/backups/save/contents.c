@@ -75,7 +75,8 @@ static int stage_secrets(struct backup *b, const struct def_vm *def, struct vt_f
 		return 0;
 	if (!b->repository.points.encrypted) {
 		note_lack(b, VT_WORD("the secret of %s is saved only to an encrypted repository of "
-				     "borg or restic; keep it elsewhere, as " BACKUP_GUIDE " says",
+				     "borg or restic; keep it elsewhere, as " VT_MANUAL
+				     "guide/BACKUP.md says",
 				     def->secrets->of));
 		return 0;
 	}

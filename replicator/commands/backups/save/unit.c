@@ -124,7 +124,7 @@ static int save(struct backup *b, const struct vt_unitconf *unit, struct vt_fail
 	if (rc == -ENOSPC && b->reading.damage > VT_DAMAGE_HEALED)
 		vt_fail(fail, rc,
 			"the repository has no free space, and is not pruned while it is damaged; "
-			"make room on its disk, or begin a new one as \"Damage\" in " BACKUP_GUIDE
+			"make room on its disk, or begin a new one as " BACKUP_SECTION_DAMAGE
 			" describes");
 	return rc;
 }

@@ -82,9 +82,8 @@ void backup_record_doubt(struct backup *b, const char *unit, struct vt_outcome d
 		doubt.until = MAX(doubt.until, last.until);
 	}
 	job_bar_end(&b->bar);
-	printf("%s: %s. Run `%s` on the VM's host, and see \"Doubtful backups\" in " BACKUP_GUIDE
-	       "\n",
-	       unit, doubt.text, VT_SHELL("vmtwin", "verify", unit));
+	printf("%s: %s. Run `%s` on the VM's host, and see " BACKUP_SECTION_DOUBT "\n", unit,
+	       doubt.text, VT_SHELL("vmtwin", "verify", unit));
 	backup_record(b, unit, VT_DOUBT, doubt);
 }
 

@@ -399,8 +399,8 @@ static enum exit_code print_plan(struct part *p)
 	if (own < 0)
 		return job_fail(&p->job, "%s", p->fail.text);
 	if (access(VT_SYSTEMD_RUNS, F_OK) != 0)
-		return job_fail(&p->job, "it does not run systemd; " VT_GUIDE
-					 "UPDATES.md has the single steps");
+		return job_fail(&p->job, "it does not run systemd; " VT_MANUAL
+					 "reference/BY-HAND.md has the single steps");
 	job_print(&p->job, "goes into standby, and runs %s",
 		  own ? UPDATE_PROGRAM : "apt-get upgrade");
 	/* A reboot may have closed the last update's terminal before it could print these. */

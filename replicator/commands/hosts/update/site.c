@@ -88,8 +88,8 @@ static int check_unit(const struct job *job, const char *name, bool restart, str
 		return -EINVAL;
 	if (conf.drbd)
 		return vt_fail(fail, -ENOTSUP,
-			       "%s is on DRBD, whose resync this command cannot wait for; " VT_GUIDE
-			       "UPDATES.md has the single steps",
+			       "%s is on DRBD, whose resync this command cannot wait "
+			       "for; " VT_MANUAL "reference/BY-HAND.md has the single steps",
 			       name);
 	if (!job_has_mirror(job, name, &disabled) || disabled)
 		return 0;

@@ -115,7 +115,7 @@ static int check_release(struct vt_fail *fail)
 		return 0;
 	return vt_fail(fail, -ENOTSUP,
 		       "apt's sources offer a new release of the system; correct them, or upgrade "
-		       "by hand as " VT_GUIDE "UPGRADING.md says");
+		       "by hand as " VT_MANUAL "guide/HOSTS.md says");
 }
 
 /* Other packages that nothing needs are left to a person. */
