@@ -432,8 +432,8 @@ revert or restore that has begun to replace files.
 		the backups that have vanished from a restic repository. It asks first, unless *--yes* is given.
 
 	*--check*
-		Reads the whole repository back. (The nightly check reads only a part of it.) The command changes nothing. It lists the damaged backups,
-		and exits with 1 if there is damage. Backups wait meanwhile.
+		Reads the whole repository back. (The nightly check reads only a part of it.) The command changes nothing there. It lists the damaged
+		backups, records its result for status and alarms, and exits with 1 if there is damage. Backups wait meanwhile.
 
 	*--repair* [*--shared*] [*--copied*] [*--yes*]
 		On a local path or a share, it first offers to take out the files that the disk cannot read.
@@ -872,7 +872,7 @@ revert or restore that has begun to replace files.
 	Collects information for a support ticket in one compressed tar archive, and prints its name. The archive contains these files
 	in vmtwin-support-_UNIT_-_DATE_/_HOST_/: MANIFEST (the source of each file), story.log, vmtwind.journal, unit.conf, status.json,
 	explain.txt, kept-forks.txt, eras.txt (the unit's metadata in readable form), store.txt, files.txt, corosync.conf, quorum.txt,
-	links.txt, vmtwind.conf, crm_mon.txt, cib.xml, domain.xml, versions.txt, os-release, and the lines about this VM from the logs of
+	links.txt, site.conf, vmtwind.conf, events.json, crm_mon.txt, cib.xml, domain.xml, versions.txt, os-release, and the lines about this VM from the logs of
 	other programs: pacemaker.log, libvirt.log, qemu.log.
 
 	Comments and values that may be secret are removed from corosync.conf, the CIB, the unit files and vmtwind.conf. The VM's

@@ -74,3 +74,6 @@ check "... and neither host warns" lacks 'backups:' with_line alerts on "$first"
 need "a host loses its settings and their record, as a new one" on "$first" bash -c 'pkill -STOP -x vmtwin-watch; rm -r "$@"; pkill -CONT -x vmtwin-watch' - \
 	$alerts $backups /etc/vmtwin/backup.password /var/lib/vmtwin/settings
 check "it uses the other one's" eval 'has "$first" $alerts "alert = $target" && has "$first" $backups "backups = no" && has "$second" $alerts "alert = $target"'
+
+need "a test site's exception" on host1 touch /etc/vmtwin/unsafe-live-moves
+check "... is listed" says 0 'unsafe-live-moves allows' job host1 settings

@@ -135,6 +135,8 @@ static enum exit_code list(struct job *job)
 	ups_find(&ups);
 	print_file("Hosts and fencing", VT_SITE_CONF, true);
 	print_file("This host", VT_HOST_CONF, false);
+	if (access(VT_UNSAFE_LIVE, F_OK) == 0)
+		puts("  " VT_UNSAFE_LIVE " allows live moves that can corrupt a guest's memory");
 	print_alerts();
 	print_backups();
 	printf("UPS: %s\n", ups.program ? ups.program : "none that this host may switch");
