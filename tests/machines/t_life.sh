@@ -34,8 +34,9 @@ survives_a_power_cut() { # PART
 tpm_install || exit 1
 image_put cloud
 : >>"$world/console/life.log"
-boots_after "it is made" type_line host1 "vmtwin new life -- --memory 256 --vcpus 1 --osinfo debian11 --import --disk /var/lib/libvirt/images/cloud.qcow2 \
-	$(guest_options life) --boot uefi,firmware.feature0.name=secure-boot,firmware.feature0.enabled=no --tpm default"
+boots_after "it is made" type_line host1 "set -o pipefail; vmtwin new life -- --memory 256 --vcpus 1 --osinfo debian11 --import --disk /var/lib/libvirt/images/cloud.qcow2 \
+	$(guest_options life) --boot uefi,firmware.feature0.name=secure-boot,firmware.feature0.enabled=no --tpm default | tee /root/new.out"
+check "the advice about its NAT names this VM" are_equal "virsh edit $(on host1 virsh domuuid life)" "$(on host1 grep -o 'virsh edit [-0-9a-f]*' /root/new.out)"
 tpm=$(tpm_certificate "$(here)" life)
 need "its TPM has a certificate" test -n "$tpm"
 need "it is cloned" typed clone life twin-of-life

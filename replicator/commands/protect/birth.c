@@ -380,6 +380,7 @@ enum exit_code birth_run(struct birth *b, const struct vt_call *call)
 	if (gate_open(job, call, b->kind->job) != EX_DONE)
 		return EX_BAD_USAGE;
 	job->subject = job->unit = b->name;
+	b->p->dry_run = b->dry_run;
 	if (b->words)
 		job_record_set_words(&job->record, b->words);
 	enum exit_code code = job_begin(job);

@@ -59,9 +59,9 @@ static enum exit_code plan_adoption(struct protect *p, const struct draft *draft
 /*
  * Prints what a host's answer reports as lacking, and returns true if that prevents protection. A
  * network that is defined but off, as Debian leaves `default`, does not: a step is recorded that
- * starts it.
+ * starts it. The warnings about a VM wait until it exists, because their commands have its UUID.
  */
-static bool take_lacks(struct protect *p, const char *host, bool failed)
+static bool take_lacks(struct protect *p, const char *host, bool failed, bool exists)
 {
 	bool lacks = failed;
 	for (char *rest = p->job.output, *line; (line = strsep(&rest, "\n"));) {
@@ -73,7 +73,8 @@ static bool take_lacks(struct protect *p, const char *host, bool failed)
 			*step = (struct network_step){.host = host, .errand = lack_tags[lack.kind]};
 			snprintf(step->network, sizeof step->network, "%s", lack.text);
 		} else if (lack.kind == LACK_WARNING) {
-			protect_warn(&p->warnings, stdout, host, p->job.subject, lack.text);
+			if (exists || p->dry_run)
+				protect_warn(&p->warnings, stdout, host, p->job.subject, lack.text);
 		} else if (twin ? host == p->peer || p->twins : failed && line[0]) {
 			fprintf(stderr, "  on %s: %s\n", host, lack.text);
 			p->twins |= twin;
@@ -114,7 +115,7 @@ static enum exit_code find_lacks(struct protect *p, bool exists)
 		int code = job_try_errand(job, e);
 		if (code < 0)
 			return EX_FAILED;
-		lacks |= take_lacks(p, e->host, code > 0);
+		lacks |= take_lacks(p, e->host, code > 0, exists);
 	}
 	if (p->twins && !exists)
 		return job_fail(job, "%s has a VM of this name; choose another name", p->peer);
