@@ -118,8 +118,10 @@ const char *vt_text_beyond_ascii(char out[VT_ESCAPED_MAX], const char *text, int
 	for (; line > 1 && strchr(text, '\n'); line--)
 		text = strchr(text, '\n') + 1;
 	const char *end = strchrnul(text, '\n');
-	if (column > 1)
-		text += strnlen(text, (size_t)column - 1);
+	for (; column > 1 && text < end; column--) {
+		size_t bytes = vt_text_bytes(text);
+		text += bytes ? bytes : 1;
+	}
 	text += vt_text_ascii(text);
 	return text < end ? vt_text_escape_first(out, text) : "";
 }

@@ -88,6 +88,8 @@ static void test_escapes(void **)
 	assert_string_equal(vt_text_beyond_ascii(out, text, 2, 99), "");
 	assert_string_equal(vt_text_beyond_ascii(out, text, 3, 1), "\\xfc");
 	assert_string_equal(vt_text_beyond_ascii(out, text, 3, 2), "\\xe2\\x80\\x9c");
+	/* libxml2 counts a column for each character */
+	assert_string_equal(vt_text_beyond_ascii(out, "'\u65e5\u672c'\u00a0", 1, 5), "\\xc2\\xa0");
 	assert_string_equal(vt_text_escape_first(out, "\xf0\x9f\x90\xa7!"), "\\xf0\\x9f\\x90\\xa7");
 	memset(fail.text, 0xfc, sizeof fail.text - 1);
 	vt_text_escape_message(&fail);
