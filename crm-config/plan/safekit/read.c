@@ -61,12 +61,14 @@ static bool is_at(const struct reader *r, const char *word)
 static void enter_markup(struct reader *r)
 {
 	for (pass(r, "<");; pass(r, "<"))
-		if (is_at(r, "!--"))
+		if (is_at(r, "!--")) {
+			pass(r, "!--"); /* "<!-->" only opens a comment */
 			pass(r, "-->");
-		else if (is_at(r, "![CDATA["))
+		} else if (is_at(r, "![CDATA[")) {
 			pass(r, "]]>");
-		else if (!is_at(r, "/") && !(is_at(r, "?xml") && g_ascii_isspace(r->at[4])))
+		} else if (!is_at(r, "/") && !(is_at(r, "?xml") && g_ascii_isspace(r->at[4]))) {
 			return;
+		}
 }
 
 /* Passes the start tag's next attribute that declares no namespace. Returns its value's line. */

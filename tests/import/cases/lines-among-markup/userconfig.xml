@@ -1,5 +1,5 @@
 <?xml version="1.0"?>
-<!-- <old a="1"
+<!--> <old a="1"
   b="2"> -->
 <!DOCTYPE safe [ <!-- <!ENTITY a "b"> --> ]>
 <?note <x y="1"> ?>
