@@ -229,6 +229,9 @@ static void take_node(struct reader *r)
 /* For two faults the reader's own words mislead: "Document is empty", and "Extra content". */
 static const char *complaint(const xmlError *e)
 {
+	/* Here they would quote the comment, which may hold a password. */
+	if (e->code == XML_ERR_HYPHEN_IN_COMMENT)
+		return "a comment contains '--', or another comment";
 	if (e->code == XML_ERR_DOCUMENT_EMPTY)
 		return "it does not begin with a tag";
 	if (e->code == XML_ERR_DOCUMENT_END)
