@@ -226,12 +226,16 @@ static void take_node(struct reader *r)
 
 /* ---- reading --------------------------------------------------------------------------------- */
 
-/* For two faults the reader's own words mislead: "Document is empty", and "Extra content". */
+/*
+ * The reader's own words would quote a comment or a part of a value, which may be a password. Two
+ * others mislead: "Document is empty", and "Extra content".
+ */
 static const char *complaint(const xmlError *e)
 {
-	/* Here they would quote the comment, which may hold a password. */
 	if (e->code == XML_ERR_HYPHEN_IN_COMMENT)
 		return "a comment contains '--', or another comment";
+	if (e->code == XML_ERR_UNDECLARED_ENTITY || e->code == XML_WAR_UNDECLARED_ENTITY)
+		return "an entity is not defined; in a value, write '&' as '&amp;'";
 	if (e->code == XML_ERR_DOCUMENT_EMPTY)
 		return "it does not begin with a tag";
 	if (e->code == XML_ERR_DOCUMENT_END)
