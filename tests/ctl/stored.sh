@@ -1,6 +1,6 @@
 # shellcheck shell=bash disable=SC2016,SC2154 # variables of run.sh
 # SPDX-License-Identifier: GPL-2.0-or-later
-# The configuration, history and backups that each release has made (tests/stored/README.md), read by this one. Sourced by run.sh.
+# The configuration, records and backups that each release has made (tests/stored/README.md), read by this one. Sourced by run.sh.
 
 # for_each_site FILE COMMAND: for each release that has stored that file. This host gets its files, which are also in $site.
 for_each_site() {
@@ -67,3 +67,29 @@ stored_update_is_shown() {
 	replay_stop
 }
 test_stored_update() { for_each_site cib-updating.xml stored_update_is_shown; }
+
+stored_job_is_shown() {
+	replay_start || return
+	echo rc=0 >"$replay_dir/status"
+	check "status has the job" json_says '.jobs[] | select(.unit == "half").job |
+		.kind == "new" and .phase == "making" and .host == "host1" and .began > 0 and (.command | startswith("vmtwin new half"))' \
+		< <("$vmtwin" status --json)
+	replay_stop
+}
+test_stored_job() { for_each_site var/lib/vmtwin/jobs/half.json stored_job_is_shown; }
+
+# Without a record, a file counts as settled whatever it says.
+stored_settings_tell_an_edit() {
+	check "the files are as recorded" lacks 'last change' "$vmtwin" settings
+	echo 'keep = 3d' >>/etc/vmtwin/backup.conf
+	expect 0 "does not have the last change of /etc/vmtwin/backup.conf" "$vmtwin" settings
+}
+test_stored_settings() { for_each_site var/lib/vmtwin/settings/record.json stored_settings_tell_an_edit; }
+
+stored_former_unit_is_searched() {
+	local images=/var/lib/libvirt/images
+	mkdir -p $images/former/unused/disk $images/.vmtwin/former/data.old-1
+	expect 0 "$images/former/unused/disk" "$vmtwin" leftovers former
+	expect 0 "$images/.vmtwin/former/data.old-1" "$vmtwin" leftovers former
+}
+test_stored_former_unit() { for_each_site var/lib/vmtwin/former stored_former_unit_is_searched; }

@@ -48,11 +48,20 @@ both_have_stored_files() { # PRIMARY SECONDARY
 compares_at_most() { # MIB
 	! is_since 0.1.1 "$release" || [ "$(last_compared)" -le "$1" ] || fail "$(last_compared) MiB were compared"
 }
+# The disk has 4 segments, which are all read if the written segments or the table of hashes are not understood. Reading too few leaves strays.
+backups_read_at_most() { # SEGMENTS
+	local n
+	is_since 0.6.0 "$release" || return 0
+	for n in a b; do
+		hash_store "$(host $n)/run" vm1 "$(store $n)" look && has_no_strays $n || return
+		[ "$written" -le "$1" ] || fail "$n would read $written of $segments segments" || return
+	done
+}
 
 resyncs_by_map_and_hints() {
 	local inode
 	inode=$(stat -c %i "$(store b)/data/base")
-	both_have_stored_files a b && compares_at_most 2 || return
+	both_have_stored_files a b && compares_at_most 2 && backups_read_at_most 3 || return
 	! is_since 0.2.0 "$release" || [ "$inode" = "$(stat -c %i "$(store b)/data/renamed")" ] || fail "the renamed file was sent" || return
 	if is_since 0.5.0 "$release"; then
 		wait_for 60 denies grep -rq "a spare file" "$(store b)" || fail "the deleted file was set aside"
@@ -62,7 +71,7 @@ resyncs_by_map_and_hints() {
 }
 test_stored_apart() { in_the_stored_place for_each_release 0.1.0 apart resyncs_by_map_and_hints; }
 
-resyncs_by_log() { both_have_stored_files b a && compares_at_most 8; }
+resyncs_by_log() { both_have_stored_files b a && compares_at_most 8 && backups_read_at_most 1; }
 test_stored_crashed() { in_the_stored_place for_each_release 0.1.0 crashed resyncs_by_log; }
 
 returns_to_stored_copy() {

@@ -22,16 +22,21 @@ keeps() { # HOST...
 	done
 }
 
+gets_hashes() { ! is_since 0.6.0 "$VERSION" || workers_hashes_hold store; }
+
 record_apart() {
 	if is_since 0.4.0 "$VERSION"; then
 		flip_byte "$(store b)/data/disk" 777 && verified 'f0.repaired=1' && shown b "SECOND green" || return
 	fi
+	gets_hashes || return
+	# No map has this write, so only the written segments tell of it.
+	! is_since 0.6.0 "$VERSION" || fill_with "$(mounted a)/disk" "written as a pair" 1 200 || return
 	leaves && fill_with "$(mounted a)/disk" "written alone" 2 100 && mv "$(mounted a)"/{base,renamed} && rm "$(mounted a)/spare" || return
 	stops a && expects_files_of a && keeps a b
 }
 
 record_crashed() {
-	fill_with "$(mounted a)/disk" "written before the crash" 2 && worker kill a || return
+	gets_hashes && fill_with "$(mounted a)/disk" "written before the crash" 2 && worker kill a || return
 	answered b promote rc=0 && shown b "ALONE green" && fill_with "$(mounted b)/disk" "written after the takeover" 2 4 || return
 	stops b && expects_files_of b && keeps a b
 }
