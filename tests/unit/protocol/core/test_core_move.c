@@ -59,6 +59,15 @@ static void the_scores_change_when_it_is_over(void **)
 	assert_int_equal(look(1).score, before[0]);
 }
 
+static bool takes_one_step(void)
+{
+	for (unsigned h = 0; h < 2; h++)
+		if (world_disk_done(&w, h) || world_deliver_group(&w, h) ||
+		    world_deliver_link(&w, h))
+			return true;
+	return false;
+}
+
 /* Each change of a score makes the cluster manager plan anew. */
 static void the_destinations_score_does_not_flicker(void **)
 {
@@ -67,10 +76,8 @@ static void the_destinations_score_does_not_flicker(void **)
 	closes(0, SIM_VM_PAUSED);
 	w.host[1].vm = SIM_VM_OPENING;
 	world_event_type(&w, 1, CORE_EVENT_OPEN);
-	for (int ms = 0; ms < 500 && w.host[1].vm != SIM_VM_RUNS; ms++) {
-		settle(1);
+	while (w.host[1].vm != SIM_VM_RUNS && takes_one_step())
 		assert_int_equal(look(1).score, before);
-	}
 	assert_int_equal(w.host[1].vm, SIM_VM_RUNS);
 }
 
