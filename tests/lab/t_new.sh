@@ -57,7 +57,7 @@ need "tree: Linux runs" oracle --wait-acks 5 --timeout 120 "$world/tree.log"
 check "tree: ... from the unit" says 0 "^$images/tree/vmtwin-install/" value_of host1 tree //kernel
 check "tree: it moves live meanwhile" says 0 "moved live" job host1 move tree --live
 need "tree: the installer ends" virsh_on host2 shutdown tree
-check "tree: it runs without that kernel" wait_for 90 eval 'domain_runs_on host2 tree && lacks "<kernel>" on host2 virsh dumpxml tree'
+check "tree: it runs without that kernel" wait_for 90 says 0 '^1$' value_of host2 tree 'count(/domain[@id][not(os/kernel)])'
 check "tree: the installer's files are gone" on host2 test ! -e "$images/tree/vmtwin-install"
 check "tree: that is no failure" has_never_failed tree
 need "cd and tree make way" on host1 bash -c 'vmtwin set tree stop_tries=1 stop_interval=1 && vmtwin stop tree && vmtwin stop cd'

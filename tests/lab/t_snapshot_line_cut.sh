@@ -34,6 +34,7 @@ top_of_vdb() { on "$(primary)" sed -n 's/^ *disk vdb \([^ ]*\) .*/\1/p' "$vm_dir
 
 need "the VM gets an NVRAM and a second disk" gets_nvram_and_lazy_disk
 need "state 1" enters 1
+cp "$console" "$world/snapshot.log"
 need "the oldest snapshot" makes "$(vm_host)" one
 
 for how in ${VT_FAULTS:-kill cut}; do
@@ -56,4 +57,6 @@ for how in ${VT_FAULTS:-kill cut}; do
 	each_step "renameat vm1.xml" 'are_intact one' revert vm1 one --yes
 	need "$how: the VM starts again" job host1 start vm1
 	check "$how: only the oldest is left, with its state" eval 'is_in 1 && not has 2 && has_overlays 1 && wait_for 30 line_is one'
+	need "$how: the guest writes" goes_on 5 120
+	need "$how: it has all that it had flushed before that snapshot" follows "$world/snapshot.log"
 done
