@@ -95,8 +95,8 @@ repairs_old_tags() {
 	check "borg has no objection now" by_hand host1 "borg check && borg extract --dry-run ::$stored"
 }
 
-# In the short form, only one Debian takes each release.
-declare -rA left_to_soak=([bookworm]="0.3.0 0.4.0" [trixie]="0.5.0 0.6.0")
+# In the short form, only one Debian takes each release from 0.4.0 on.
+declare -rA left_to_soak=([bookworm]=0.4.0 [trixie]="0.5.0 0.6.0")
 head -c 5M /dev/urandom >"$world/large"
 use_engine borg
 back_up

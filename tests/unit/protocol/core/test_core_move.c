@@ -76,7 +76,7 @@ static void the_destinations_score_does_not_flicker(void **)
 	closes(0, SIM_VM_PAUSED);
 	w.host[1].vm = SIM_VM_OPENING;
 	world_event_type(&w, 1, CORE_EVENT_OPEN);
-	while (w.host[1].vm != SIM_VM_RUNS && takes_one_step())
+	for (int i = 0; i < 500 && w.host[1].vm != SIM_VM_RUNS && takes_one_step(); i++)
 		assert_int_equal(look(1).score, before);
 	assert_int_equal(w.host[1].vm, SIM_VM_RUNS);
 }
