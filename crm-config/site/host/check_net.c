@@ -236,8 +236,7 @@ static void check_port(const struct host_audit *j, unsigned i, bool filtered)
 void host_check_ports(const struct host_audit *j)
 {
 	const struct host_system *s = &j->host->system;
-	bool filtered = s->firewalld == TRISTATE_YES || s->nft_filters == TRISTATE_YES,
-	     doubt = false;
+	bool filtered = s->firewalld == TRISTATE_YES || s->nft_filters, doubt = false;
 	g_autoptr(GString) ports = g_string_new("");
 	g_autoptr(GString) nft = g_string_new("");
 	for (unsigned i = 0; i < host_units(j->f); i++) {

@@ -69,8 +69,8 @@ struct host_system {
 	char backup_error[512];	 /* why no backup could be made */
 	bool account_is_open;	 /* hacluster's password is not locked */
 	enum tristate firewalld; /* firewalld is running */
-	/* nftables' rules for incoming packets drop or reject something */
-	enum tristate nft_filters;
+	/* nftables' rules for incoming packets may drop or reject something */
+	bool nft_filters;
 };
 
 /* The running cluster, asked through its sockets. */

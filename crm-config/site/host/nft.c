@@ -78,13 +78,11 @@ static bool any_may_drop(const struct json_object *objects)
 	return false;
 }
 
-enum tristate host_nft_filters(const char *ruleset)
+bool host_nft_filters(const char *ruleset)
 {
 	struct json_object *listing = vt_json_parse(ruleset, strlen(ruleset));
 	const struct json_object *objects = vt_json_get(listing, "nftables");
-	enum tristate filters = TRISTATE_UNKNOWN;
-	if (objects)
-		filters = any_may_drop(objects) ? TRISTATE_YES : TRISTATE_NO;
+	bool filters = !objects || any_may_drop(objects);
 	json_object_put(listing);
 	return filters;
 }

@@ -285,10 +285,10 @@ bool host_word_in(const char *list, const char *word);
  */
 int host_capabilities_parse(struct host_facts *facts, const char *xml, const char *arch);
 /*
- * Returns whether, by this output of `nft --json --terse list ruleset`, a rule or a chain's policy
- * may drop or reject an incoming packet. That is unknown if the text is no such listing.
+ * Returns true if, by this output of `nft --json --terse list ruleset`, a rule or a chain's policy
+ * may drop or reject an incoming packet. A listing that was too long to be read whole may too.
  */
-enum tristate host_nft_filters(const char *ruleset);
+bool host_nft_filters(const char *ruleset);
 /*
  * Finds the mount that holds path. Stores its file system type, and whether an option disables
  * barriers. Returns false if there is no such mount.

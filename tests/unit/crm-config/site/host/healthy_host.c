@@ -72,7 +72,7 @@ static void good_system(struct host_system *s)
 	s->boot[HOST_S_COROSYNC] = s->boot[HOST_S_PACEMAKER] = s->boot[HOST_S_VMTWIND] =
 	    HOST_BOOT_ON;
 	s->boot[HOST_S_GUESTS] = HOST_BOOT_OFF;
-	s->firewalld = s->nft_filters = TRISTATE_NO;
+	s->firewalld = TRISTATE_NO;
 }
 
 void good_domain(struct host_domain *d)

@@ -104,7 +104,7 @@ static void test_ports(void **state)
 	host.system.firewalld = TRISTATE_YES;
 	only(FINDING_WARNING, "--add-service=high-availability --add-port=7790/tcp");
 	host.system.firewalld = TRISTATE_NO;
-	host.system.nft_filters = TRISTATE_YES;
+	host.system.nft_filters = true;
 	only(FINDING_WARNING, "tcp dport { 2224, 3121, 5403, 7790 } accept");
 	host.cluster.link_up[0] = TRISTATE_YES;
 	judge();

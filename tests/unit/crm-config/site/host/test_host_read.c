@@ -155,24 +155,24 @@ static void test_filters(void **)
 {
 	static const struct {
 		const char *listing;
-		enum tristate filters;
+		bool filters;
 	} cases[] = {
-	    {"empty", TRISTATE_NO},
-	    {"policy-drop", TRISTATE_YES},
-	    {"policy-accept", TRISTATE_NO},
+	    {"empty", false},
+	    {"policy-drop", true},
+	    {"policy-accept", false},
 	    /* what libvirt makes: rejects what is forwarded, accepts what comes in */
-	    {"libvirt", TRISTATE_NO},
-	    {"iptables-reject", TRISTATE_YES},
-	    {"iptables-drop", TRISTATE_YES},
+	    {"libvirt", false},
+	    {"iptables-reject", true},
+	    {"iptables-drop", true},
 	    /* the chains are in an order that needs more than one look */
-	    {"two-jumps", TRISTATE_YES},
-	    {"other-table", TRISTATE_NO},
-	    {"vmap-drop", TRISTATE_YES},
-	    {"vmap-accept", TRISTATE_NO},
-	    {"named-vmap", TRISTATE_YES},
-	    {"unnamed-chain", TRISTATE_YES},
+	    {"two-jumps", true},
+	    {"other-table", false},
+	    {"vmap-drop", true},
+	    {"vmap-accept", false},
+	    {"named-vmap", true},
+	    {"unnamed-chain", true},
 	    /* in the manner of firewalld: a map chooses the chain of the interface's zone */
-	    {"zones", TRISTATE_YES},
+	    {"zones", true},
 	};
 	for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
 		g_autofree char *path =
@@ -182,10 +182,8 @@ static void test_filters(void **)
 		if (host_nft_filters(text) != cases[i].filters)
 			fail_msg("%s is misjudged", path);
 		text[strlen(text) / 2] = '\0';
-		assert_int_equal(host_nft_filters(text), TRISTATE_UNKNOWN);
+		assert_true(host_nft_filters(text));
 	}
-	assert_int_equal(host_nft_filters(""), TRISTATE_UNKNOWN);
-	assert_int_equal(host_nft_filters("{}"), TRISTATE_UNKNOWN);
 }
 
 static void test_domain_xml(void **)
