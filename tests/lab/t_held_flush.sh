@@ -36,6 +36,7 @@ hold_a_flush() {
 	on "$host" bash -c 'touch /run/flushing; while [ -e /run/flushing ]; do sync --data "$1"; done' - "$(disk_of "$host")" &
 	flusher=$!
 	need "$1: the other host dies" lab power-cut "$lab_name" "$(other "$host")"
+	need "$1: a flush is held" wait_for 10 on "$host" pgrep --exact --older 1 sync
 	need "$1: the guest goes on" virsh_on "$host" resume vm1
 	need "$1: its next write waits for that flush" wait_for 10 waits_for_the_lock
 }
