@@ -108,7 +108,8 @@ second_host() {
 		need "$scenario: the VM leaves it" type_line host1 "vmtwin move vm1 host2"
 		check "$scenario: it knows the other's Pacemaker" says 0 'feature-set' on host1 cat /run/vmtwin/peer.versions
 		need "$scenario: its cluster is stopped" type_line host1 "pcs cluster stop"
-		check "$scenario: host2 might be dead by now, so no upgrade is advised" lacks 'too old' told host1 "vmtwin check; cat /run/vmtwin-watch/state.json"
+		check "$scenario: host2 might be dead by now, so no upgrade is advised" lacks 'too old' told host1 "vmtwin check"
+		check "$scenario: nor by the console, after its next look" wait_for 20 lacks 'too old' on host1 cat /run/vmtwin-watch/state.json
 		check "$scenario: the other's Pacemaker is forgotten" on host1 test ! -e /run/vmtwin/peer.versions
 		need "$scenario: it is started" type_line host1 "pcs cluster start"
 		need "$scenario: its Pacemaker is refused" wait_for 300 is_refused host1

@@ -73,7 +73,10 @@ warns_of_shut_out() { # OLDER
 	done
 }
 
-is_refused() { on "$1" journalctl -b -u pacemaker | grep "feature set .* is incompatible"; } # HOST
+# A refused Pacemaker takes corosync with it as it ends, and vmtwind starts anew after that.
+is_refused() { # HOST
+	on "$1" journalctl -b -u pacemaker | grep "feature set .* is incompatible" && on "$1" bash -c '! pgrep -x pacemakerd && systemctl is-active vmtwind'
+}
 
 # The older host has been refused, and vm1 runs on the other one.
 tells_of_shut_out() { # OLDER
