@@ -85,7 +85,8 @@ transfer:
 	say error
 	jmp idle
 
-# The BIOS calls this at each tick of its timer, also while it waits for the disk.
+# The BIOS calls this at each tick of its timer. While it waits for the disk, it takes interrupts only if it can read its clock twice
+# within 5 us, which a slow emulator cannot.
 heartbeat:
 	pusha
 	push %ds

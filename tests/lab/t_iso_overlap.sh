@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2016,SC2154 # sourced by run after lib/test.sh
-# Guest: sector
+# Guest: calm
 # Lab: --qdevice
 # Lease: long
 # The fencing reports "off" for a host that is only cut off. Its guest then runs beside the new one until its lease ends, and must not
@@ -9,7 +9,7 @@
 primary=$(vm_host)
 second=$(other "$primary")
 reads=$(founds)
-old_id=$(sed -n 's/^BOOT sector \([[:alnum:]]*\).*/\1/p' "$console" | tail -n 1)
+old_id=$(sed -n 's/^BOOT \(.\{8\}\).*/\1/p' "$console" | tail -n 1)
 old_heartbeat="ALIVE $old_id ok"
 old_heartbeats() { grep -cF "$old_heartbeat" "$console"; }
 old_guest_beats_past() { [ "$(old_heartbeats)" -gt "$1" ]; } # COUNT
