@@ -9,10 +9,10 @@
 
 port_on() { on "$1" grep '^port' "/etc/vmtwin/units/$2.conf"; } # HOST UNIT
 has_one_port() { are_equal "$(port_on host1 "$1")" "$(port_on host2 "$1")" && is_green_unit "$1"; }
-clone_until_adoption() { # NAME [VARIABLE=VALUE]
+clone_until_adoption() { # NAME
 	rm -f "$world/step" "$world/seen"
 	on "$host" timeout 300 env LD_PRELOAD=/run/world/step.so VT_STEP=1 VT_STEP_FILE=/run/world/step VT_STEP_SEEN=/run/world/seen VT_STEP_WITH=' adopt ' \
-		"${@:2}" vmtwin clone vm1 "$1" >"$world/said" 2>&1 </dev/null &
+		vmtwin clone vm1 "$1" >"$world/said" 2>&1 </dev/null &
 	cloning=$!
 	need "$1: only the other host has its unit" eval "wait_for 120 test -s '$world/step' && port_on $second $1 && on $host test ! -e /etc/vmtwin/units/$1.conf"
 }
@@ -27,8 +27,10 @@ wait "$cloning" || fail "vm3 is not finished" "$(cat "$world/said")"
 check "vm3 has one port" has_one_port vm3
 
 need "that port is taken again" job "$host" clone vm1 vm2
-clone_until_adoption vm4 VT_STEP_KILL=1
+clone_until_adoption vm4
+need "its job is killed" on "$host" pkill -KILL -x vmtwin-job
 wait "$cloning"
 need "vm2 is deleted meanwhile" job "$second" delete vm2 --yes
+need "this host still lacks vm4's unit" on "$host" test ! -e /etc/vmtwin/units/vm4.conf
 check "the same command finishes vm4" job "$host" clone vm1 vm4
 check "vm4 has one port" has_one_port vm4
